@@ -1,6 +1,6 @@
 // Rspress finds only the exact phrase. This hook adds the sections that contain all words of a query, in any order.
 
-const RESULTS_MAX = 12;
+const MAX_RESULTS = 12;
 
 let sections;
 
@@ -30,6 +30,6 @@ export async function onSearch(query, [{ result }]) {
 	sections ??= await loadSections();
 	result.push(...sections.map((section) => ({ ...section, score: score(section, words) }))
 		.filter(({ score, link }) => score > 0 && !result.some((exact) => exact.link === link))
-		.sort((a, b) => b.score - a.score).slice(0, RESULTS_MAX)
+		.sort((a, b) => b.score - a.score).slice(0, MAX_RESULTS)
 		.map(({ title, heading, link }) => ({ type: 'header', title, header: heading, link, query, highlightInfoList: [] })));
 }

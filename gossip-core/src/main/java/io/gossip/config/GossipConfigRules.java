@@ -17,13 +17,13 @@ import io.gossip.internal.text.SettingTexts;
  */
 final class GossipConfigRules {
 
-	private static final int METADATA_ENTRIES_MAX = 256;
+	private static final int MAX_METADATA_ENTRIES = 256;
 
 	/**
 	 * Random keys have about 30 different byte values. A key with fewer than this is an
 	 * example, such as 32 zeros.
 	 */
-	private static final int DIFFERENT_BYTES_MIN = 8;
+	private static final int MIN_DIFFERENT_BYTES = 8;
 
 	private static final String KEY_RULE = "must be 32 random bytes in Base64;"
 			+ " generate a key with: openssl rand -base64 32";
@@ -55,11 +55,11 @@ final class GossipConfigRules {
 		checkSecurity(config);
 	}
 
-	private static void checkMetadata(Map<String, String> metadata, int bytesMax) {
+	private static void checkMetadata(Map<String, String> metadata, int maxBytes) {
 		String setting = Settings.METADATA.name();
-		if (metadata.size() > METADATA_ENTRIES_MAX) {
+		if (metadata.size() > MAX_METADATA_ENTRIES) {
 			throw new InvalidSettingException(setting, metadata.size() + " entries",
-					"must not have more than " + METADATA_ENTRIES_MAX);
+					"must not have more than " + MAX_METADATA_ENTRIES);
 		}
 		int bytes = 0;
 		for (Map.Entry<String, String> entry : metadata.entrySet()) {
@@ -72,9 +72,9 @@ final class GossipConfigRules {
 			String value = Objects.requireNonNull(entry.getValue(), () -> "The metadata '" + key + "' is null");
 			bytes += 4 + (key + value).getBytes(StandardCharsets.UTF_8).length;
 		}
-		if (bytes > bytesMax) {
+		if (bytes > maxBytes) {
 			throw new InvalidSettingException(setting, bytes + " bytes",
-					"must not exceed " + AdvancedSettings.MAX_METADATA_SIZE + ", which is " + bytesMax);
+					"must not exceed " + AdvancedSettings.MAX_METADATA_SIZE + ", which is " + maxBytes);
 		}
 	}
 
@@ -173,7 +173,7 @@ final class GossipConfigRules {
 			different += isUsed[value & 0xFF] ? 0 : 1;
 			isUsed[value & 0xFF] = true;
 		}
-		if (different < DIFFERENT_BYTES_MIN) {
+		if (different < MIN_DIFFERENT_BYTES) {
 			throw new InvalidSettingException(setting, "an example with only " + different + " different byte values",
 					KEY_RULE);
 		}

@@ -93,9 +93,9 @@ public final class Setting<T> {
 		return new Setting<>(name, type, false, (config) -> defaultValue, UnaryOperator.identity());
 	}
 
-	static Setting<String> text(String name, @Nullable String defaultValue, int bytesMin, int bytesMax) {
+	static Setting<String> text(String name, @Nullable String defaultValue, int minBytes, int maxBytes) {
 		return new Setting<>(name, String.class, false, (config) -> defaultValue,
-				(value) -> checkText(name, value, bytesMin, bytesMax));
+				(value) -> checkText(name, value, minBytes, maxBytes));
 	}
 
 	static Setting<String> host(String name) {
@@ -152,10 +152,10 @@ public final class Setting<T> {
 		});
 	}
 
-	static String checkText(String name, String value, int bytesMin, int bytesMax) {
-		if (!Names.isValid(value, bytesMin, bytesMax)) {
+	static String checkText(String name, String value, int minBytes, int maxBytes) {
+		if (!Names.isValid(value, minBytes, maxBytes)) {
 			throw new InvalidSettingException(name, "'" + value + "'",
-					"must have " + bytesMin + " to " + bytesMax + " bytes of UTF-8, " + Names.RULE);
+					"must have " + minBytes + " to " + maxBytes + " bytes of UTF-8, " + Names.RULE);
 		}
 		return value;
 	}

@@ -50,7 +50,7 @@ public final class Settings {
 	 * instances of a service share its calls, keys and caches. With Spring Boot, the
 	 * default is spring.application.name.
 	 */
-	public static final Setting<String> SERVICE = add(Setting.text("node.service", null, 1, Names.SERVICE_BYTES_MAX));
+	public static final Setting<String> SERVICE = add(Setting.text("node.service", null, 1, Names.MAX_SERVICE_BYTES));
 
 	/**
 	 * Labels that the node publishes to all other members, such as its version. They have

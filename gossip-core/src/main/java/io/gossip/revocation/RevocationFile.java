@@ -21,7 +21,7 @@ final class RevocationFile {
 	 * The maximum size of the file in bytes: up to four for each character of the list,
 	 * and 100 for the other lines.
 	 */
-	private static final int BYTES_MAX = 4 * RevocationList.MAX_BYTES + 100;
+	private static final int MAX_BYTES = 4 * RevocationList.MAX_BYTES + 100;
 
 	private final ChecksummedFile file;
 
@@ -31,7 +31,7 @@ final class RevocationFile {
 	 */
 	RevocationFile(Path directory, NodeId node) {
 		this.file = new ChecksummedFile(directory.toAbsolutePath().resolve("gossip-" + node + ".revocations"),
-				BYTES_MAX);
+				MAX_BYTES);
 	}
 
 	Path path() {

@@ -74,13 +74,13 @@ public final class Revocations implements AutoCloseable {
 	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
 	/** How often a write is attempted while other nodes change the list, too. */
-	private static final int ATTEMPTS_MAX = 20;
+	private static final int MAX_ATTEMPTS = 20;
 
 	/** The longest time from a failed read to the next one. */
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	/** The longest jitter after a hint, so that not all members read at once. */
-	private static final int HINT_MILLIS_MAX = 1000;
+	private static final int MAX_HINT_MILLIS = 1000;
 
 	static final String TOPIC = "revocations";
 
@@ -319,13 +319,13 @@ public final class Revocations implements AutoCloseable {
 			if (result.isDone() || commit(change)) {
 				result.complete(null);
 			}
-			else if (attempt < ATTEMPTS_MAX) {
+			else if (attempt < MAX_ATTEMPTS) {
 				// A growing random backoff keeps the nodes from colliding again.
 				this.reader.schedule(Duration.ofNanos(this.services.random().nextInt(1_000_000 * attempt)),
 						() -> attempt(change, attempt + 1, result));
 			}
 			else {
-				throw new GossipException("Other nodes changed the revocation list " + ATTEMPTS_MAX
+				throw new GossipException("Other nodes changed the revocation list " + MAX_ATTEMPTS
 						+ " times while this node tried to. Try again");
 			}
 		}
@@ -372,8 +372,8 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	private void readSoon() {
-		int millisMax = Math.min(HINT_MILLIS_MAX, this.cluster.view().size());
-		bringForward(TimeUnit.MILLISECONDS.toNanos(this.services.random().nextInt(millisMax + 1)));
+		int maxMillis = Math.min(MAX_HINT_MILLIS, this.cluster.view().size());
+		bringForward(TimeUnit.MILLISECONDS.toNanos(this.services.random().nextInt(maxMillis + 1)));
 	}
 
 	private void bringForward(long delayNanos) {

@@ -43,7 +43,7 @@ class LoopbackBenchmark {
 
 	private static final Duration WARM_UP = Duration.ofSeconds(5);
 
-	private static final int WARM_UPS_MAX = 24;
+	private static final int MAX_WARM_UPS = 24;
 
 	/**
 	 * Number of warm-ups in a row with an idle compiler after which the measurement
@@ -182,7 +182,7 @@ class LoopbackBenchmark {
 	private static void untilTheCompilerRests() {
 		CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
 		int quiet = 0;
-		for (int i = 0; i < WARM_UPS_MAX && quiet < QUIET_WARM_UPS; i++) {
+		for (int i = 0; i < MAX_WARM_UPS && quiet < QUIET_WARM_UPS; i++) {
 			long before = compiler.getTotalCompilationTime();
 			LoopbackCluster.pass(WARM_UP);
 			quiet = (compiler.getTotalCompilationTime() - before <= QUIET_COMPILER_MILLIS) ? quiet + 1 : 0;

@@ -104,7 +104,7 @@ final class JobsRunOnce implements Guarantee {
 
 		private final int periodSeconds;
 
-		private final double secondsMax;
+		private final double maxSeconds;
 
 		/** One in this many instances declares the job. */
 		private final int oneIn;
@@ -128,11 +128,11 @@ final class JobsRunOnce implements Guarantee {
 		/** When the cluster last lost its memory. */
 		private Duration founded = Duration.ZERO;
 
-		private Job(String service, String name, int periodSeconds, double secondsMax, int oneIn) {
+		private Job(String service, String name, int periodSeconds, double maxSeconds, int oneIn) {
 			this.service = service;
 			this.name = name;
 			this.periodSeconds = periodSeconds;
-			this.secondsMax = secondsMax;
+			this.maxSeconds = maxSeconds;
 			this.oneIn = oneIn;
 		}
 
@@ -174,7 +174,7 @@ final class JobsRunOnce implements Guarantee {
 				onScheduledRun(run, this.latest);
 			}
 			this.running.add(run);
-			JobsRunOnce.this.experiment.world.after(JobsRunOnce.this.experiment.upTo(this.secondsMax), run::finish);
+			JobsRunOnce.this.experiment.world.after(JobsRunOnce.this.experiment.upTo(this.maxSeconds), run::finish);
 			return run.done;
 		}
 

@@ -33,7 +33,7 @@ import io.gossip.simulator.internal.network.SeededRandom;
 record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, double loss, int firewalled,
 		boolean hasQuorum, List<Incident> incidents, GossipConfig config) {
 
-	private static final int PAUSE_MILLIS_MAX = 15_000;
+	private static final int MAX_PAUSE_MILLIS = 15_000;
 
 	static Plan draw(long seed) {
 		RandomGenerator random = new SplittableRandom(SeededRandom.shifted(seed));
@@ -48,7 +48,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		GossipConfig.Builder config = GossipConfig.builder()
 			.set(Settings.CLUSTER, "cluster-" + Integer.toHexString(random.nextInt()));
 		sometimes(random, config, Settings.PROBE_INTERVAL, 500, 2000);
-		sometimes(random, config, Settings.TOLERATED_PAUSE, 0, PAUSE_MILLIS_MAX);
+		sometimes(random, config, Settings.TOLERATED_PAUSE, 0, MAX_PAUSE_MILLIS);
 		sometimes(random, config, Settings.ZONE_UNREACHABLE_TIMEOUT, 0, 60_000);
 		sometimes(random, config, Settings.JOIN_TIMEOUT, 2000, 40_000);
 		sometimes(random, config, Settings.LEAVE_TIMEOUT, 1000, 10_000);
@@ -78,9 +78,9 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 	}
 
 	private static void sometimes(RandomGenerator random, GossipConfig.Builder config, Setting<Duration> setting,
-			int millisMin, int millisMax) {
+			int minMillis, int maxMillis) {
 		if (random.nextInt(3) == 0) {
-			config.set(setting, Duration.ofMillis(random.nextInt(millisMin, millisMax + 1)));
+			config.set(setting, Duration.ofMillis(random.nextInt(minMillis, maxMillis + 1)));
 		}
 	}
 
@@ -101,7 +101,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 	 */
 	void vary(int node, String service, GossipConfig.Builder builder) {
 		RandomGenerator random = new SplittableRandom(this.seed << 16 | node);
-		sometimes(random, builder, Settings.TOLERATED_PAUSE, 0, PAUSE_MILLIS_MAX);
+		sometimes(random, builder, Settings.TOLERATED_PAUSE, 0, MAX_PAUSE_MILLIS);
 		sometimes(random, builder, Settings.LEAVE_TIMEOUT, 1000, 10_000);
 		sometimes(random, builder, AdvancedSettings.GOSSIP_INTERVAL, 100, 400);
 		sometimes(random, builder, AdvancedSettings.IDLE_TIMEOUT, 5000, 60_000);
@@ -130,7 +130,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 
 	/** Returns how long it may take until every member has noticed a fault. */
 	Duration detection() {
-		return Duration.ofMillis(PAUSE_MILLIS_MAX).plus(probes(45));
+		return Duration.ofMillis(MAX_PAUSE_MILLIS).plus(probes(45));
 	}
 
 	/**

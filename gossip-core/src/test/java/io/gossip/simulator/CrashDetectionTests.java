@@ -125,7 +125,7 @@ class CrashDetectionTests {
 	/** The cost grows with the watched members, which are seven and three. */
 	@ParameterizedTest
 	@CsvSource({ "8, 600", "13, 350" })
-	void connectionsThatAProxyClosesCostOnlyProbes(int nodes, int bytesMax) {
+	void connectionsThatAProxyClosesCostOnlyProbes(int nodes, int maxBytes) {
 		SimulatedCluster world = Worlds.up(nodes);
 		world.statistics().reset();
 		for (int i = 0; i < 6000; i++) {
@@ -133,7 +133,7 @@ class CrashDetectionTests {
 			world.run(Duration.ofMillis(10));
 		}
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
-		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second").isLessThan(bytesMax);
+		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second").isLessThan(maxBytes);
 	}
 
 }

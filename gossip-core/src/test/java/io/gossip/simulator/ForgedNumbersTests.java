@@ -93,19 +93,19 @@ class ForgedNumbersTests {
 
 	@Test
 	void aMemberOutlivesVersionsThatRoseToTheHighestInSmallSteps() {
-		for (long version = 0; version < Integer.MAX_VALUE; version += VersionWindow.DISTANCE_MAX / 2) {
-			int claimed = (int) Math.min(version, WireLimits.VERSION_MAX);
+		for (long version = 0; version < Integer.MAX_VALUE; version += VersionWindow.MAX_DISTANCE / 2) {
+			int claimed = (int) Math.min(version, WireLimits.MAX_VERSION);
 			this.forger.record(MemberState.LEFT, claimed, claimed);
 			this.world.run(Duration.ofMillis(5));
 		}
-		this.forger.record(MemberState.LEFT, WireLimits.VERSION_MAX, WireLimits.VERSION_MAX);
+		this.forger.record(MemberState.LEFT, WireLimits.MAX_VERSION, WireLimits.MAX_VERSION);
 		run(15);
 		assertThatAllRecordsAreTrue();
 	}
 
 	@Test
 	void aForgedRecordWithTheTrueVersionsIsReplaced() {
-		this.forger.record(MemberState.ALIVE, WireLimits.VERSION_MAX, 1);
+		this.forger.record(MemberState.ALIVE, WireLimits.MAX_VERSION, 1);
 		this.forger.record(MemberState.ALIVE, this.victim.engine().incarnation(),
 				this.victim.engine().self().contentVersion());
 		run(5);
@@ -129,7 +129,7 @@ class ForgedNumbersTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { HostileNode.TIMESTAMP_MAX, 4_900_000_000_000_000L })
+	@ValueSource(longs = { HostileNode.MAX_TIMESTAMP, 4_900_000_000_000_000L })
 	void aValueWithATimestampOfTheFutureCanBeOverwritten(long timestamp) {
 		this.forger.value("mode", "forged", timestamp);
 		run(1);
@@ -144,7 +144,7 @@ class ForgedNumbersTests {
 
 	@Test
 	void aBroadcastWithAFarNumberHidesNoOther() {
-		this.forger.broadcast(WireLimits.VERSION_MAX - 1, "other", new byte[1]);
+		this.forger.broadcast(WireLimits.MAX_VERSION - 1, "other", new byte[1]);
 		this.forger.broadcast(0, "other", new byte[1]);
 		run(1);
 		long before = this.world.node(0).counters().get(Counter.MESSAGES_RECEIVED);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forger {
 
 	/** Keeps the lies of one moment within the simulator's limit for a step. */
-	private static final int RECEIVERS_MAX = 40;
+	private static final int MAX_RECEIVERS = 40;
 
 	private final SimulatedCluster world;
 
@@ -59,7 +59,7 @@ public final class Forger {
 	}
 
 	/** Claims that the victim speaks another protocol version. */
-	void protocolMax(int version) {
+	void maxProtocol(int version) {
 		Member forged = new MemberRecord(this.member.id(), this.member.startId(), this.member.name(),
 				this.member.address(), this.member.zone(), this.member.metadata(), this.member.contentVersion() + 5, 1,
 				version);
@@ -144,7 +144,7 @@ public final class Forger {
 	}
 
 	private void toEach(Consumer<PacketEncoder> content, Consumer<Node> send) {
-		for (Node receiver : this.world.nodes().stream().limit(RECEIVERS_MAX).toList()) {
+		for (Node receiver : this.world.nodes().stream().limit(MAX_RECEIVERS).toList()) {
 			if (receiver != this.victim && receiver != this.attacker) {
 				this.packet.start(1400, receiver.id().value(), this.member.id().value(), this.member.startId(),
 						this.victim.engine().incarnation());

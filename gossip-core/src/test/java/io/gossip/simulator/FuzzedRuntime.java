@@ -36,7 +36,7 @@ public final class FuzzedRuntime {
 
 	private static final String TOPIC = "prices";
 
-	private static final int STEPS_MAX = 40;
+	private static final int MAX_STEPS = 40;
 
 	/** In a message, these bytes stand for the start id of the sender. */
 	private static final int SENDER_START = 0x7F7F7F7F;
@@ -83,7 +83,7 @@ public final class FuzzedRuntime {
 		this.world.run(Duration.ofSeconds(15));
 		Forger forger = new Forger(this.world, this.world.node(2), this.sender);
 		use();
-		for (int steps = 0; steps < STEPS_MAX && input.remaining() >= 2; steps++) {
+		for (int steps = 0; steps < MAX_STEPS && input.remaining() >= 2; steps++) {
 			int kind = input.get();
 			byte[] bytes = new byte[Math.min(input.get() & 0xFF, input.remaining())];
 			input.get(bytes);

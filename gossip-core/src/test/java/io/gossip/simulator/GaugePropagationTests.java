@@ -35,7 +35,7 @@ class GaugePropagationTests {
 
 	private static final int QUEUE = SharedReadings.gauge(null, "queue");
 
-	private static final int BYTES_PER_SECOND_MAX = 2500;
+	private static final int MAX_BYTES_PER_SECOND = 2500;
 
 	@Test
 	void aSmallClusterKnowsAllReadingsAndTheyAreFresh() {
@@ -44,7 +44,7 @@ class GaugePropagationTests {
 		Samples ages = ages(world, 100);
 		assertThat(ages.size()).as("readings that 100 nodes know").isEqualTo(100 * 100);
 		assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
-		assertThat(bytesPerSecond(world, 30) - without).isLessThan(BYTES_PER_SECOND_MAX);
+		assertThat(bytesPerSecond(world, 30) - without).isLessThan(MAX_BYTES_PER_SECOND);
 	}
 
 	@ParameterizedTest
@@ -59,7 +59,7 @@ class GaugePropagationTests {
 		System.out.printf("%d nodes: %.0f bytes per second and node; age median %.1f s, 99 %% %.1f s; coverage %.2f%n",
 				nodes, bytesPerSecond, ages.quantile(0.5) / 1e9, ages.quantile(0.99) / 1e9,
 				readings(world.node(0), world).coverage());
-		assertThat(bytesPerSecond).isLessThan(BYTES_PER_SECOND_MAX);
+		assertThat(bytesPerSecond).isLessThan(MAX_BYTES_PER_SECOND);
 		if (nodes <= 100) {
 			assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
 		}

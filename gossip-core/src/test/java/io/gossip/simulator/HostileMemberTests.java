@@ -35,7 +35,7 @@ class HostileMemberTests {
 	 * Maximum bytes that a node sends in one second: the budgets of updates, application
 	 * messages and anti-entropy, plus probes.
 	 */
-	private static final int BYTES_IN_ONE_SECOND_MAX = 200_000;
+	private static final int MAX_BYTES_IN_ONE_SECOND = 200_000;
 
 	private static final Set<Lie> ALL = EnumSet.allOf(Lie.class);
 
@@ -131,12 +131,12 @@ class HostileMemberTests {
 	/**
 	 * Runs a lying member and counts false failures. A few are allowed: all members are
 	 * accused all the time, so some refutations are late.
-	 * @param pairsMax the maximum number of pairs in which one healthy node sees another
+	 * @param maxPairs the maximum number of pairs in which one healthy node sees another
 	 * as failed at the same time
 	 * @param suspicions receives the suspicions of healthy members
 	 * @param deaths receives the failures of healthy members
 	 */
-	private static void hardlyAnybodyIsDeclaredDead(int nodes, long seed, Duration duration, int pairsMax,
+	private static void hardlyAnybodyIsDeclaredDead(int nodes, long seed, Duration duration, int maxPairs,
 			List<ClusterEvent> suspicions, List<ClusterEvent> deaths) {
 		SimulatedCluster world = world(nodes, seed);
 		HostileNode hostile = new HostileNode(world, world.node(nodes), List.copyOf(NO_DEPARTURES));
@@ -145,7 +145,7 @@ class HostileMemberTests {
 			world.run(Duration.ofSeconds(1));
 			assertThat(pairs(world, nodes, MemberState.FAILED) + pairs(world, nodes, null))
 				.as("healthy members seen as failed or unknown after %s", world.now())
-				.isLessThanOrEqualTo(pairsMax);
+				.isLessThanOrEqualTo(maxPairs);
 			assertThat(pairs(world, nodes, MemberState.LEFT)).as("healthy members seen as left after %s", world.now())
 				.isZero();
 			assertTablesAreWithinLimits(world, nodes);
@@ -273,7 +273,7 @@ class HostileMemberTests {
 		assertThat(isCalm).as("one view hash for half a minute, and no suspicions").isTrue();
 		for (int node = 0; node < nodes; node++) {
 			assertThat(world.statistics().bursts().max(node)).as("most bytes sent in a second by %s", world.node(node))
-				.isLessThan(BYTES_IN_ONE_SECOND_MAX);
+				.isLessThan(MAX_BYTES_IN_ONE_SECOND);
 		}
 		world.validate();
 		assertNobodyIs(world, nodes, EnumSet.of(MemberState.SUSPECT, MemberState.FAILED, MemberState.LEFT));

@@ -40,7 +40,7 @@ final class HostileNode {
 
 	static final String KEY = "mode";
 
-	static final long TIMESTAMP_MAX = 253_402_300_799_000_000L;
+	static final long MAX_TIMESTAMP = 253_402_300_799_000_000L;
 
 	private static final long[] NUMBERS = { 0, 1, 2, 1000, -1, Long.MAX_VALUE, Long.MIN_VALUE };
 
@@ -218,7 +218,7 @@ final class HostileNode {
 							MessageBody.encode("lies", new byte[this.random.nextInt(400)])));
 			case FAR_VERSIONS -> forger(victim).record(MemberState.of(this.random.nextInt(4)), version(1), version(1));
 			case VALUES -> forger(victim).value(KEY, this.random.nextBoolean() ? "forged" : null,
-					TIMESTAMP_MAX >> this.random.nextInt(10));
+					MAX_TIMESTAMP >> this.random.nextInt(10));
 			case TOPICS -> {
 				forger(victim).envelope(TOPIC, this.random.nextInt(3), number(), number());
 				forger(victim).replay(TOPIC, number());
@@ -250,7 +250,7 @@ final class HostileNode {
 			}
 		}
 		else if (this.random.nextInt(2) == 0) {
-			int hashes = this.random.nextInt(1 + Math.min(this.packet.leavesHashesMax(), 400));
+			int hashes = this.random.nextInt(1 + Math.min(this.packet.maxLeavesHashes(), 400));
 			this.packet.leaves(this.random.nextInt(16), 1 + this.random.nextInt(0xFFFF), this.random.nextBoolean(),
 					hashes);
 			for (int i = 0; i < hashes; i++) {
@@ -345,13 +345,13 @@ final class HostileNode {
 	/** Returns the held version, a higher one, or one near the end of the range. */
 	private int version(int held) {
 		if (this.random.nextInt(8) == 0) {
-			return WireLimits.VERSION_MAX - this.random.nextInt(4);
+			return WireLimits.MAX_VERSION - this.random.nextInt(4);
 		}
-		return (int) Math.min((long) held + AHEAD[this.random.nextInt(AHEAD.length)], WireLimits.VERSION_MAX);
+		return (int) Math.min((long) held + AHEAD[this.random.nextInt(AHEAD.length)], WireLimits.MAX_VERSION);
 	}
 
 	private int age() {
-		return (this.random.nextInt(4) == 0) ? this.random.nextInt(WireLimits.AGE_MILLIS_MAX)
+		return (this.random.nextInt(4) == 0) ? this.random.nextInt(WireLimits.MAX_AGE_MILLIS)
 				: this.random.nextInt(2_000);
 	}
 
@@ -370,7 +370,7 @@ final class HostileNode {
 	}
 
 	private SnapshotShare share() {
-		int count = this.random.nextInt(SnapshotShare.COUNT_MAX + 1);
+		int count = this.random.nextInt(SnapshotShare.MAX_COUNT + 1);
 		return new SnapshotShare((count == 0) ? 0 : this.random.nextInt(count), count);
 	}
 

@@ -19,8 +19,8 @@ class IdleCostTests {
 	/** Twelve is the largest cluster in which a node sends keepalives to all members. */
 	@ParameterizedTest
 	@Sweep(sample = "3, 140, 185, 130", rest = { "12, 175, 260, 165", "13, 140, 185, 130", "64, 140, 185, 130" })
-	void anIdleNodeWithATopicDoesLittleMoreThanOneProbeASecond(int nodes, long packetsMax, long bytesMax,
-			long tasksMax) {
+	void anIdleNodeWithATopicDoesLittleMoreThanOneProbeASecond(int nodes, long maxPackets, long maxBytes,
+			long maxTasks) {
 		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).build();
 		world.nodes().forEach((node) -> node.cluster().topic("news", Codec.string()).subscribe((message) -> {
 		}));
@@ -35,10 +35,10 @@ class IdleCostTests {
 		long packets = IntStream.range(0, nodes).mapToLong(world.statistics()::messagesSent).sum();
 		long bytes = IntStream.range(0, nodes).mapToLong(world.statistics()::bytesSent).sum();
 
-		assertThat(packets / nodeMinutes).as("packets per minute").isBetween(120L, packetsMax);
-		assertThat(bytes / nodeMinutes / 60).as("bytes per second").isLessThanOrEqualTo(bytesMax);
+		assertThat(packets / nodeMinutes).as("packets per minute").isBetween(120L, maxPackets);
+		assertThat(bytes / nodeMinutes / 60).as("bytes per second").isLessThanOrEqualTo(maxBytes);
 		assertThat((tasksRun(world) - tasksBefore) / nodeMinutes).as("timers and tasks per minute")
-			.isBetween(60L, tasksMax);
+			.isBetween(60L, maxTasks);
 	}
 
 	private static long tasksRun(SimulatedCluster world) {

@@ -284,7 +284,7 @@ class ProtocolUpgradeTests {
 		create(false, "1-2", "1-1", "1-2", "1-2");
 		start();
 		Node attacker = this.world.node(3);
-		new Forger(this.world, attacker, this.world.node(1)).protocolMax(2);
+		new Forger(this.world, attacker, this.world.node(1)).maxProtocol(2);
 		attacker.leave();
 		this.world.run(Duration.ofSeconds(1));
 		attacker.crash();

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("scale")
 class RepairScaleTests {
 
-	private static final int BYTES_MAX = 50_000;
+	private static final int MAX_BYTES = 50_000;
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
@@ -126,8 +126,8 @@ class RepairScaleTests {
 		assertThat(heal.falsePositiveCount()).isZero();
 		assertThat(heal.allSeconds()).isLessThanOrEqualTo((minutes == 5) ? 30 : 60);
 		assertThat(heal.mostSeconds()).isLessThanOrEqualTo((minutes == 5) ? 10 : 60);
-		assertThat(heal.bytesInTheCut()).isLessThanOrEqualTo(BYTES_MAX);
-		assertThat(heal.bytesAfterwards()).isLessThanOrEqualTo(BYTES_MAX);
+		assertThat(heal.bytesInTheCut()).isLessThanOrEqualTo(MAX_BYTES);
+		assertThat(heal.bytesAfterwards()).isLessThanOrEqualTo(MAX_BYTES);
 	}
 
 	@ParameterizedTest
@@ -191,11 +191,11 @@ class RepairScaleTests {
 						+ " after the heal (30), at most %,.0f B/s (50,000); healthy dead %.0f (0)",
 				news, heal, bytes, deaths);
 		row("`" + command + "`, seed nodes with their snapshots", seed, "at most %,.0f B/s (100,000)", seedBytes);
-		assertThat(seedBytes).isLessThanOrEqualTo(2 * BYTES_MAX);
+		assertThat(seedBytes).isLessThanOrEqualTo(2 * MAX_BYTES);
 		assertThat(deaths).isZero();
 		assertThat(news).isLessThanOrEqualTo(10);
 		assertThat(heal).isLessThanOrEqualTo(30);
-		assertThat(bytes).isLessThanOrEqualTo(BYTES_MAX);
+		assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
 	}
 
 	@ParameterizedTest

@@ -36,7 +36,7 @@ final class RumorMongering {
 
 	private final int sites;
 
-	private final int interestMax;
+	private final int maxInterest;
 
 	private final SimulatedCluster hosts;
 
@@ -60,10 +60,10 @@ final class RumorMongering {
 
 	private long cycle;
 
-	RumorMongering(SimulatedCluster hosts, int interestMax, long seed) {
+	RumorMongering(SimulatedCluster hosts, int maxInterest, long seed) {
 		this.hosts = hosts;
 		this.sites = hosts.nodes().size();
-		this.interestMax = interestMax;
+		this.maxInterest = maxInterest;
 		LinkSettings link = LinkSettings.ofLatency(Duration.ofMillis(1));
 		this.network = new Network(this.events, this.packets, hosts.world().hosts(), new Links(1, link, link),
 				new NetworkEncryption(false, this.packets, 0), SeededRandom.derive(SeededRandom.shifted(seed), 1));
@@ -109,7 +109,7 @@ final class RumorMongering {
 				}
 			}
 			else if (length == NEEDED.length) {
-				this.interest[to] = this.interestMax;
+				this.interest[to] = this.maxInterest;
 			}
 			else if (--this.interest[to] == 0) {
 				this.active--;
@@ -119,7 +119,7 @@ final class RumorMongering {
 
 	private void hear(int site) {
 		this.heardIn[site] = (int) this.cycle;
-		this.interest[site] = this.interestMax;
+		this.interest[site] = this.maxInterest;
 		this.active++;
 	}
 

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SentinelViewTests {
 
 	/** Further nodes only pass the messages on, which keeps a large simulation small. */
-	private static final int RUNTIMES_MAX = 200;
+	private static final int MAX_RUNTIMES = 200;
 
 	private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
@@ -40,7 +40,7 @@ class SentinelViewTests {
 			.config(GossipConfig.builder().set(Settings.SENTINELS, List.of("node-0")).build())
 			.build();
 		world.startConverged();
-		world.nodes().stream().limit(RUNTIMES_MAX).forEach(Node::gossipNode);
+		world.nodes().stream().limit(MAX_RUNTIMES).forEach(Node::gossipNode);
 		return world;
 	}
 
@@ -48,7 +48,7 @@ class SentinelViewTests {
 	private static long divergent(SimulatedCluster world) {
 		return world.nodes()
 			.stream()
-			.limit(RUNTIMES_MAX)
+			.limit(MAX_RUNTIMES)
 			.flatMap((node) -> node.gossipNode().diagnostics().sentinels().stream())
 			.filter(SentinelStatus::divergent)
 			.count();
@@ -79,7 +79,7 @@ class SentinelViewTests {
 		world.node(1).replaceMetadata(Map.of("version", "3"));
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after an update that the sentinel missed")
-			.isEqualTo(Math.min(nodes, RUNTIMES_MAX) - 1);
+			.isEqualTo(Math.min(nodes, MAX_RUNTIMES) - 1);
 
 		cut.heal();
 		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();

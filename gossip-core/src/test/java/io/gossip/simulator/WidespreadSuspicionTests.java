@@ -25,7 +25,7 @@ class WidespreadSuspicionTests {
 
 	private static final int NODES = 1000;
 
-	private static final long ANSWERS_MAX = 25;
+	private static final long MAX_ANSWERS = 25;
 
 	/** The subject had marked all others as failed, and asks some of them itself. */
 	private static final long OWN_PINGS = 2 * 64;
@@ -68,7 +68,7 @@ class WidespreadSuspicionTests {
 		world.statistics().reset();
 		world.run(ASKING);
 		assertThat(world.statistics().messagesSent(subject.index(), TrafficClass.PROBE)).as("answers")
-			.isBetween(1L, ANSWERS_MAX + OWN_PINGS);
+			.isBetween(1L, MAX_ANSWERS + OWN_PINGS);
 		assertThat(world.nodes())
 			.allMatch((node) -> node == subject || node.events(MemberEvent.Failed.class).isEmpty());
 		assertThat(world.runUntil(

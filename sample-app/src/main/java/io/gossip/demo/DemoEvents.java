@@ -12,7 +12,7 @@ import org.springframework.context.event.EventListener;
 /** The events that one node's application context has received, the newest ones only. */
 class DemoEvents {
 
-	private static final int SEEN_MAX = 256;
+	private static final int MAX_SEEN = 256;
 
 	private volatile Consumer<MemberEvent> listener = (event) -> {
 	};
@@ -25,7 +25,7 @@ class DemoEvents {
 	 */
 	@EventListener
 	synchronized void onEvent(MemberEvent event) {
-		if (this.seen.size() == SEEN_MAX) {
+		if (this.seen.size() == MAX_SEEN) {
 			this.seen.removeFirst();
 		}
 		this.seen.addLast(new Seen<>(event, System.nanoTime()));

@@ -17,7 +17,7 @@ final class DemoLoad implements AutoCloseable {
 
 	private static final long INTERVAL_MILLIS = 20;
 
-	private static final int CALLS_MAX = 100_000;
+	private static final int MAX_CALLS = 100_000;
 
 	private final List<Call> calls = new ArrayList<>();
 
@@ -78,7 +78,7 @@ final class DemoLoad implements AutoCloseable {
 	}
 
 	private synchronized void add(Call call) {
-		if (this.calls.size() < CALLS_MAX) {
+		if (this.calls.size() < MAX_CALLS) {
 			this.calls.add(call);
 		}
 	}

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterDemoIT {
 
 	/** With the three lines of its ending, the demo fits on a screen of 40 lines. */
-	private static final int STORY_LINES_MAX = 37;
+	private static final int MAX_STORY_LINES = 37;
 
 	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -59,7 +59,7 @@ class ClusterDemoIT {
 		try {
 			assertThat(demo.run()).as(output()).isZero();
 			String story = output().substring(0, output().lastIndexOf('\n', output().indexOf("all steps completed")));
-			assertThat(story.lines()).hasSizeLessThanOrEqualTo(STORY_LINES_MAX);
+			assertThat(story.lines()).hasSizeLessThanOrEqualTo(MAX_STORY_LINES);
 			assertThat(output().chars()).as("a terminal without UTF-8 gets ASCII")
 				.allMatch((character) -> character < 128);
 			assertThat(output()).containsSubsequence("all three views agree",

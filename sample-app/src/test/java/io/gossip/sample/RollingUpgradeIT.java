@@ -84,7 +84,7 @@ class RollingUpgradeIT {
 		for (VersionRange build : List.of(NEXT, AFTER_NEXT)) {
 			String source = Files.readString(WIRE.resolve("WireLimits.java"))
 				.replaceFirst("PROTOCOL_VERSION = \\d+;", "PROTOCOL_VERSION = " + build.highest() + ";")
-				.replaceFirst("PROTOCOL_VERSION_MIN = \\d+;", "PROTOCOL_VERSION_MIN = " + build.lowest() + ";");
+				.replaceFirst("MIN_PROTOCOL_VERSION = \\d+;", "MIN_PROTOCOL_VERSION = " + build.lowest() + ";");
 			Path limits = Files.writeString(builds.resolve("WireLimits.java"), source);
 			// The compiler copies the constants into the classes that use them.
 			assertThat(ToolProvider.getSystemJavaCompiler()

@@ -138,7 +138,7 @@ class UpgradeProbe {
 	}
 
 	private static String describe(Member member) {
-		return member.name() + ":" + ((MemberRecord) member).protocolMax();
+		return member.name() + ":" + ((MemberRecord) member).maxProtocol();
 	}
 
 	/** Calls every instance of a service, and returns what they say about themselves. */

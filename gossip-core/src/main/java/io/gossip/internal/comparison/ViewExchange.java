@@ -30,7 +30,7 @@ import io.gossip.internal.support.Scheduler;
 public final class ViewExchange {
 
 	/** The maximum number of this node's questions that wait for an answer. */
-	static final int QUESTIONS_MAX = 16;
+	static final int MAX_QUESTIONS = 16;
 
 	static final int ANSWERS_PER_SECOND = 10;
 
@@ -49,7 +49,7 @@ public final class ViewExchange {
 	/** Sends a direct message from any thread, and completes when it is written. */
 	private final BiFunction<NodeId, byte[], CompletableFuture<Void>> sender;
 
-	private final int answerBytesMax;
+	private final int maxAnswerBytes;
 
 	private final Counters counters;
 
@@ -60,21 +60,21 @@ public final class ViewExchange {
 	private int lastNumber;
 
 	public ViewExchange(Scheduler scheduler, Executor background, Supplier<ClusterView> view,
-			BiFunction<NodeId, byte[], CompletableFuture<Void>> sender, int answerBytesMax, Counters counters) {
+			BiFunction<NodeId, byte[], CompletableFuture<Void>> sender, int maxAnswerBytes, Counters counters) {
 		this.scheduler = scheduler;
 		this.background = background;
 		this.view = view;
 		this.sender = sender;
-		this.answerBytesMax = answerBytesMax;
+		this.maxAnswerBytes = maxAnswerBytes;
 		this.counters = counters;
 	}
 
 	/** Asks a member for its view, and completes the result with the differences. */
 	public void ask(Member member, CompletableFuture<ViewComparison> result) {
 		this.questions.values().removeIf((question) -> question.result.isDone());
-		if (this.questions.size() >= QUESTIONS_MAX) {
+		if (this.questions.size() >= MAX_QUESTIONS) {
 			throw new GossipException.LimitReached("comparisons",
-					QUESTIONS_MAX + " comparisons of views are already waiting for an answer. Try again later");
+					MAX_QUESTIONS + " comparisons of views are already waiting for an answer. Try again later");
 		}
 		int number = ++this.lastNumber;
 		this.questions.put(number, new Question(member, result));
@@ -140,7 +140,7 @@ public final class ViewExchange {
 
 	private void answer(NodeId asker, ByteBuffer question) {
 		int number = question.getInt();
-		byte[] members = ViewLeaves.differing(this.view.get(), question, this.answerBytesMax - Integer.BYTES);
+		byte[] members = ViewLeaves.differing(this.view.get(), question, this.maxAnswerBytes - Integer.BYTES);
 		byte[] payload = ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array();
 		// If this fails, the member that asked reports a timeout.
 		var unused = this.sender.apply(asker, MessageBody.encodeReserved(ANSWER, payload));

@@ -38,7 +38,7 @@ final class ViewLeaves {
 	static final int HASHES_BYTES = LEAVES * Integer.BYTES;
 
 	/** The maximum number of differences that a comparison describes. */
-	private static final int DIFFERENCES_MAX = 100;
+	private static final int MAX_DIFFERENCES = 100;
 
 	private ViewLeaves() {
 	}
@@ -65,10 +65,10 @@ final class ViewLeaves {
 	/**
 	 * Returns the encoded members of all leaves (groups of members) whose hashes differ
 	 * from those of the peer.
-	 * @param bytesMax the maximum length of the result in bytes. Leaves that do not fit
+	 * @param maxBytes the maximum length of the result in bytes. Leaves that do not fit
 	 * are left out.
 	 */
-	static byte[] differing(ClusterView view, ByteBuffer hashes, int bytesMax) {
+	static byte[] differing(ClusterView view, ByteBuffer hashes, int maxBytes) {
 		int[] own = hashesOf(view);
 		Map<Integer, List<MemberStatus>> leaves = new TreeMap<>();
 		for (int leaf = 0; leaf < LEAVES; leaf++) {
@@ -87,7 +87,7 @@ final class ViewLeaves {
 		boolean fitsAll = true;
 		for (Map.Entry<Integer, List<MemberStatus>> leaf : leaves.entrySet()) {
 			byte[] encoded = encode(leaf.getKey(), leaf.getValue());
-			boolean fits = answer.size() + encoded.length <= bytesMax;
+			boolean fits = answer.size() + encoded.length <= maxBytes;
 			answer.write(encoded, 0, fits ? encoded.length : 0);
 			fitsAll &= fits;
 		}
@@ -138,8 +138,8 @@ final class ViewLeaves {
 			.sorted(Comparator.comparing((entry) -> entry.getValue().name))
 			.flatMap((entry) -> Stream.ofNullable(describe(here.get(entry.getKey()), there.get(entry.getKey()), peer)))
 			.toList();
-		boolean isShort = differences.size() <= DIFFERENCES_MAX;
-		return new ViewComparison(List.copyOf(isShort ? differences : differences.subList(0, DIFFERENCES_MAX)),
+		boolean isShort = differences.size() <= MAX_DIFFERENCES;
+		return new ViewComparison(List.copyOf(isShort ? differences : differences.subList(0, MAX_DIFFERENCES)),
 				isComplete && isShort);
 	}
 
@@ -187,7 +187,7 @@ final class ViewLeaves {
 			int startId = in.readInt();
 			int contentVersion = in.readInt();
 			String name = DataStreams.readText(in, "name of a member",
-					(text) -> Names.isValid(text, 1, WireLimits.NAME_BYTES_MAX));
+					(text) -> Names.isValid(text, 1, WireLimits.MAX_NAME_BYTES));
 			return new Entry(name, MemberState.values()[state], startId, contentVersion);
 		}
 

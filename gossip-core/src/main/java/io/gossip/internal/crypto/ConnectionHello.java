@@ -18,7 +18,7 @@ public final class ConnectionHello {
 	/** The first byte of a hello with keys. */
 	public static final int MARK = DatagramEncryptor.MARK;
 
-	private static final int KEYS_MAX = 2;
+	private static final int MAX_KEYS = 2;
 
 	private ConnectionHello() {
 	}
@@ -32,7 +32,7 @@ public final class ConnectionHello {
 		byte[] hello = new byte[BYTES];
 		random.nextBytes(hello);
 		hello[0] = (byte) MARK;
-		for (int i = 0; i < KEYS_MAX; i++) {
+		for (int i = 0; i < MAX_KEYS; i++) {
 			// A side with one key names it twice.
 			int id = keys.get(Math.min(i, keys.size() - 1)).id();
 			hello[1 + 2 * i] = (byte) (id >>> 8);

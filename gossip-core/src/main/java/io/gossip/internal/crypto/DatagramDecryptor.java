@@ -19,7 +19,7 @@ public final class DatagramDecryptor {
 
 	private final List<ClusterKey> keys;
 
-	private final int sessionsMax;
+	private final int maxSessions;
 
 	/** Null without keys, which spares the start the loading of the ciphers. */
 	private final @Nullable PacketCipher cipher;
@@ -33,12 +33,12 @@ public final class DatagramDecryptor {
 	/**
 	 * Creates a decryptor.
 	 * @param keys the keys that this node has
-	 * @param sessionsMax the maximum number of remembered sessions. If there are more,
+	 * @param maxSessions the maximum number of remembered sessions. If there are more,
 	 * those that have been idle the longest are forgotten.
 	 */
-	public DatagramDecryptor(List<ClusterKey> keys, int sessionsMax) {
+	public DatagramDecryptor(List<ClusterKey> keys, int maxSessions) {
 		this.keys = List.copyOf(keys);
-		this.sessionsMax = sessionsMax;
+		this.maxSessions = maxSessions;
 		this.cipher = keys.isEmpty() ? null : new PacketCipher();
 	}
 
@@ -119,7 +119,7 @@ public final class DatagramDecryptor {
 	 * this node busy.
 	 */
 	private void remember(SessionId id, Session session) {
-		if (this.sessions.size() >= this.sessionsMax) {
+		if (this.sessions.size() >= this.maxSessions) {
 			long[] lastOpened = this.sessions.values()
 				.stream()
 				.mapToLong((known) -> known.lastOpened)

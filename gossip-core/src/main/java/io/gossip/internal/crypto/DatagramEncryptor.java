@@ -36,7 +36,7 @@ public final class DatagramEncryptor {
 	static final int HEADER_BYTES = COUNTER_AT + Integer.BYTES;
 
 	/** The highest number of a datagram. After it, a new session begins. */
-	static final long COUNTER_MAX = (1L << Integer.SIZE) - 1;
+	static final long MAX_COUNTER = (1L << Integer.SIZE) - 1;
 
 	private final List<ClusterKey> keys;
 
@@ -85,7 +85,7 @@ public final class DatagramEncryptor {
 
 	/** Begins the next datagram. After this, call {@link #encrypt} once for each key. */
 	public void next() {
-		if (this.counter == COUNTER_MAX) {
+		if (this.counter == MAX_COUNTER) {
 			drawSession();
 		}
 		this.counter++;

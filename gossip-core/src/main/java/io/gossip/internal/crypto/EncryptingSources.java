@@ -16,22 +16,22 @@ public final class EncryptingSources<S> {
 
 	private static final long TIMEOUT_NANOS = 1_000_000_000L;
 
-	private final int sourcesMax;
+	private final int maxSources;
 
 	private final Map<S, Long> encryptedNanos = new HashMap<>();
 
 	/**
 	 * Creates an empty set of sources.
-	 * @param sourcesMax the maximum number of sources. If there are more, all are
+	 * @param maxSources the maximum number of sources. If there are more, all are
 	 * forgotten.
 	 */
-	public EncryptingSources(int sourcesMax) {
-		this.sourcesMax = sourcesMax;
+	public EncryptingSources(int maxSources) {
+		this.maxSources = maxSources;
 	}
 
 	/** Records an encrypted datagram. */
 	public void onEncrypted(S source, long nowNanos) {
-		if (this.encryptedNanos.size() >= this.sourcesMax) {
+		if (this.encryptedNanos.size() >= this.maxSources) {
 			this.encryptedNanos.clear();
 		}
 		this.encryptedNanos.put(source, nowNanos);

@@ -14,7 +14,7 @@ public final class EventQueue extends ListenerQueue<ClusterEvent> {
 
 	private final Warnings warnings;
 
-	private final int queueMax;
+	private final int maxQueue;
 
 	/**
 	 * The length at which events are merged next. It grows if many remain after a merge,
@@ -24,26 +24,26 @@ public final class EventQueue extends ListenerQueue<ClusterEvent> {
 
 	private long coalesced;
 
-	public EventQueue(Callbacks callbacks, int queueMax) {
+	public EventQueue(Callbacks callbacks, int maxQueue) {
 		super(callbacks, "cluster events");
 		this.warnings = callbacks.warnings();
-		this.queueMax = queueMax;
+		this.maxQueue = maxQueue;
 	}
 
 	@Override
 	protected boolean add(ArrayDeque<ClusterEvent> waiting, ClusterEvent event) {
 		if (waiting.isEmpty()) {
-			this.coalesceAt = this.queueMax;
+			this.coalesceAt = this.maxQueue;
 		}
 		else if (waiting.size() >= this.coalesceAt) {
 			int merged = EventCoalescer.coalesce(waiting);
 			if (merged > 0) {
-				this.warnings.raise(Warning.EVENTS_MERGED, this.queueMax
+				this.warnings.raise(Warning.EVENTS_MERGED, this.maxQueue
 						+ " cluster events wait for slow listeners, so events about the same member are being merged."
 						+ " Make the listeners faster, or raise gossip.advanced.limits.max-queued-events.");
 			}
 			this.coalesced += merged;
-			this.coalesceAt = Math.max(this.queueMax, 2 * waiting.size());
+			this.coalesceAt = Math.max(this.maxQueue, 2 * waiting.size());
 		}
 		return waiting.add(event);
 	}

@@ -22,7 +22,7 @@ final class ListenerErrorLog {
 
 	private static final long MIN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private static final int PLACES_MAX = 64;
+	private static final int MAX_PLACES = 64;
 
 	/**
 	 * The prefixes of classes that may stand between the event queue and the listener in
@@ -51,7 +51,7 @@ final class ListenerErrorLog {
 
 		@Override
 		protected boolean removeEldestEntry(Map.Entry<String, Place> eldest) {
-			return size() > PLACES_MAX;
+			return size() > MAX_PLACES;
 		}
 
 	};

@@ -29,12 +29,12 @@ public final class MembershipLog {
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.membership");
 
 	/** The maximum number of members that one log line names. */
-	private static final int NAMES_MAX = 5;
+	private static final int MAX_NAMES = 5;
 
 	/**
 	 * In a larger cluster, a few names say little, and sorting all for each line is slow.
 	 */
-	private static final int LISTED_CLUSTER_MAX = 100;
+	private static final int MAX_LISTED_CLUSTER = 100;
 
 	private final Supplier<ClusterView> view;
 
@@ -125,14 +125,14 @@ public final class MembershipLog {
 	 * the same view hash have the same members.
 	 */
 	public static String members(ClusterView view) {
-		String names = (view.size() <= LISTED_CLUSTER_MAX) ? ": " + namesOf(view.members()) : "";
+		String names = (view.size() <= MAX_LISTED_CLUSTER) ? ": " + namesOf(view.members()) : "";
 		return ((view.size() == 1) ? "1 member" : view.size() + " members") + names + " (view hash "
 				+ ViewHashes.format(view.hash()) + ")";
 	}
 
 	/** Returns the first few names of some members, sorted, and counts the others. */
 	public static String namesOf(List<Member> members) {
-		return Names.list(members.stream().map(Member::name).sorted().toList(), NAMES_MAX);
+		return Names.list(members.stream().map(Member::name).sorted().toList(), MAX_NAMES);
 	}
 
 }

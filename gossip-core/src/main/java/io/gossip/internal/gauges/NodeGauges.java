@@ -69,9 +69,9 @@ public final class NodeGauges implements Gauges {
 		if (this.shared.containsKey(gauge.name())) {
 			throw new IllegalArgumentException("This node already shares a gauge named '" + gauge.name() + "'");
 		}
-		if (this.shared.size() == SharedReadings.GAUGES_MAX) {
+		if (this.shared.size() == SharedReadings.MAX_GAUGES) {
 			throw new GossipException.LimitReached("shared gauges", "The gauge '" + gauge.name()
-					+ "' cannot be shared: a node shares at most " + SharedReadings.GAUGES_MAX + " gauges");
+					+ "' cannot be shared: a node shares at most " + SharedReadings.MAX_GAUGES + " gauges");
 		}
 		// Store a copy, so that each subscription has a gauge of its own. Closing an old
 		// subscription then cannot remove a newer one of the same name.

@@ -32,12 +32,12 @@ public final class JobMemory {
 	private static final Duration RETENTION = Duration.ofDays(30);
 
 	/** A record from further in the future would keep its job from running. */
-	private static final Duration AHEAD_MAX = Duration.ofHours(1);
+	private static final Duration MAX_AHEAD = Duration.ofHours(1);
 
 	private static final Duration AHEAD_TOLERATED = Duration.ofMinutes(1);
 
 	/** The limit for this node's service, and that for all others together. */
-	private static final int RECORDS_MAX = 5000;
+	private static final int MAX_RECORDS = 5000;
 
 	private final String ownService;
 
@@ -77,7 +77,7 @@ public final class JobMemory {
 
 	private boolean isCurrent(JobRecord record) {
 		Instant now = this.scheduler.now();
-		return !record.end().isAfter(now.plus(AHEAD_MAX))
+		return !record.end().isAfter(now.plus(MAX_AHEAD))
 				&& !Objects.requireNonNullElse(record.next(), record.started()).isBefore(now.minus(RETENTION));
 	}
 
@@ -116,7 +116,7 @@ public final class JobMemory {
 			.filter((entry) -> entry.getKey().equals(this.ownService) == isOwn)
 			.map(Map.Entry::getValue)
 			.toList();
-		if (sharing.stream().mapToInt(Map::size).sum() < RECORDS_MAX) {
+		if (sharing.stream().mapToInt(Map::size).sum() < MAX_RECORDS) {
 			return;
 		}
 		sharing.stream()
@@ -125,7 +125,7 @@ public final class JobMemory {
 			.min(Comparator.comparing(JobRecord::time))
 			.ifPresent((oldest) -> sharing.forEach((records) -> records.remove(oldest.id(), oldest)));
 		if (isOwn) {
-			this.warnings.raise(Warning.TOO_MANY_JOBS, "This service has had " + RECORDS_MAX
+			this.warnings.raise(Warning.TOO_MANY_JOBS, "This service has had " + MAX_RECORDS
 					+ " different scheduled jobs within " + RETENTION.toDays()
 					+ " days, which is the limit, so the oldest are forgotten. Give jobs names that do not change.");
 		}

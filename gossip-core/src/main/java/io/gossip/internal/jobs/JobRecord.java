@@ -54,7 +54,7 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		.thenComparing(JobRecord::next, Comparator.nullsFirst(Comparator.naturalOrder()));
 
 	/** Far enough from the limits of {@link Instant} that no calculation overflows. */
-	public static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
+	public static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
 	public static JobRecord declared(String job, Instant since, String runner, @Nullable Instant next) {
 		return new JobRecord(job, Stage.DECLARED, since, 0, 0, 0, runner, since, Duration.ZERO, next);
@@ -151,14 +151,14 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	public static JobRecord read(DataInput in) throws IOException {
 		return new JobRecord(DataStreams.readText(in, "job", Names::isJob), Stage.of(in.readByte()), readTime(in),
 				in.readUnsignedByte(), in.readUnsignedByte(), in.readInt(),
-				DataStreams.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)),
+				DataStreams.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.MAX_NAME_BYTES)),
 				readTime(in), Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
 	}
 
 	private static Instant readTime(DataInput in) throws IOException {
 		long seconds = in.readLong();
 		int nanos = in.readInt();
-		if (seconds < 0 || seconds > TIME_MAX.getEpochSecond() || nanos < 0 || nanos > 999_999_999) {
+		if (seconds < 0 || seconds > MAX_TIME.getEpochSecond() || nanos < 0 || nanos > 999_999_999) {
 			throw new IOException("a record of a job has an invalid time");
 		}
 		return Instant.ofEpochSecond(seconds, nanos);

@@ -37,7 +37,7 @@ public final class JobRunner {
 	private static final Duration PUNCTUAL = Duration.ofSeconds(1);
 
 	/** A job whose record has expired is declared again, but not with an expired date. */
-	private static final Duration DECLARED_MAX = Duration.ofDays(1);
+	private static final Duration MAX_DECLARED = Duration.ofDays(1);
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -143,7 +143,7 @@ public final class JobRunner {
 	/** Runs in the job's lane. */
 	private void evaluate(NodeJobs.Declaration job, Plan plan, @Nullable JobRecord last, String runner) {
 		Instant now = this.scheduler.now();
-		Instant declared = Collections.max(List.of(job.declared(), this.started, now.minus(DECLARED_MAX)));
+		Instant declared = Collections.max(List.of(job.declared(), this.started, now.minus(MAX_DECLARED)));
 		try {
 			JobRecord next = (last != null) ? job.timetable().advance(last, declared, now, runner)
 					: JobRecord.declared(job.name(), declared, runner, job.timetable().first(declared));

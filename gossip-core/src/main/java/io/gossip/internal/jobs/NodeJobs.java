@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 /** The jobs that the application has declared. Any thread may call the methods. */
 public final class NodeJobs implements ClusterJobs {
 
-	private static final int JOBS_MAX = 500;
+	private static final int MAX_JOBS = 500;
 
-	private static final Duration PERIOD_MIN = Duration.ofMillis(100);
+	private static final Duration MIN_PERIOD = Duration.ofMillis(100);
 
 	/** A longer period means "once", but a job without a next time is forgotten. */
-	private static final Duration PERIOD_MAX = Duration.ofDays(36_525);
+	private static final Duration MAX_PERIOD = Duration.ofDays(36_525);
 
 	private final Scheduler scheduler;
 
@@ -79,8 +79,8 @@ public final class NodeJobs implements ClusterJobs {
 	}
 
 	private static void checkPeriod(String job, String what, Duration period) {
-		checkMinimum(job, what, period, PERIOD_MIN);
-		if (period.compareTo(PERIOD_MAX) > 0) {
+		checkMinimum(job, what, period, MIN_PERIOD);
+		if (period.compareTo(MAX_PERIOD) > 0) {
 			throw new IllegalArgumentException("The " + what + " of the job '" + job + "' is more than a century."
 					+ " A job cannot run just once after a start, because its period applies to the whole service,"
 					+ " across restarts. Give it a real period, or do the work at the start of each instance");
@@ -113,11 +113,11 @@ public final class NodeJobs implements ClusterJobs {
 		timetable.first(this.scheduler.now());
 		if (!Names.isJob(name)) {
 			throw new IllegalArgumentException("The job name '" + Names.clean(name) + "' must have 1 to "
-					+ Names.JOB_CHARS_MAX + " characters, " + Names.RULE);
+					+ Names.MAX_JOB_CHARS + " characters, " + Names.RULE);
 		}
-		if (this.declarations.size() >= JOBS_MAX) {
+		if (this.declarations.size() >= MAX_JOBS) {
 			throw new GossipException.LimitReached("jobs", "The job '" + name + "' cannot be scheduled, because there"
-					+ " already are " + JOBS_MAX + " jobs. Let one job do the work of several");
+					+ " already are " + MAX_JOBS + " jobs. Let one job do the work of several");
 		}
 		Declaration job = new Declaration(name, timetable, task, this.callbacks.newLane(), this.scheduler.now(),
 				this.scheduler.nanoTime(), initialDelay);

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 public abstract class Timetable {
 
 	/** A run that a crash has interrupted is repeated once. */
-	private static final int CRASHES_MAX = 2;
+	private static final int MAX_CRASHES = 2;
 
 	/**
 	 * Enough for a run to be stopped on every instance of a deployment. Without a limit,
 	 * a job that makes liveness probes fail would move on for ever.
 	 */
-	private static final int ATTEMPTS_MAX = 16;
+	private static final int MAX_ATTEMPTS = 16;
 
 	public static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
 		return new Calendar(nextTime);
@@ -78,7 +78,7 @@ public abstract class Timetable {
 			Instant time = latest(last.time(), now);
 			// The attempts add up even if later times have come, because a job that kills
 			// its process may take longer to do so than its period.
-			return (last.crashes() < CRASHES_MAX && last.attempt() < ATTEMPTS_MAX) ? start(last, time, now, runner)
+			return (last.crashes() < MAX_CRASHES && last.attempt() < MAX_ATTEMPTS) ? start(last, time, now, runner)
 					: abandon(last, time, now);
 		}
 		Instant due = dueAfter(last, declared, now);
@@ -130,7 +130,7 @@ public abstract class Timetable {
 				throw new IllegalArgumentException(
 						"The next time after " + time + " must be later than that, but is " + next);
 			}
-			return (next == null || next.isAfter(JobRecord.TIME_MAX)) ? null : next;
+			return (next == null || next.isAfter(JobRecord.MAX_TIME)) ? null : next;
 		}
 
 		@Override
@@ -179,7 +179,7 @@ public abstract class Timetable {
 
 		@Override
 		@Nullable Instant next(Instant time) {
-			return (Duration.between(time, JobRecord.TIME_MAX).compareTo(this.rate) > 0) ? time.plus(this.rate) : null;
+			return (Duration.between(time, JobRecord.MAX_TIME).compareTo(this.rate) > 0) ? time.plus(this.rate) : null;
 		}
 
 		@Override

@@ -41,7 +41,7 @@ public final class JoinMonitor implements RunListener {
 	private static final int UNSOLICITED_PER_SECOND = 10;
 
 	/** The number of seeds that a message lists in one place. */
-	private static final int SHOWN_MAX = 4;
+	private static final int MAX_SHOWN = 4;
 
 	private final GossipConfig config;
 
@@ -166,7 +166,7 @@ public final class JoinMonitor implements RunListener {
 
 	private void onIncompatible(Finding.IncompatiblePeer finding) {
 		MemberRecord self = (MemberRecord) this.node.self();
-		VersionRange own = new VersionRange(self.protocolMin(), self.protocolMax());
+		VersionRange own = new VersionRange(self.minProtocol(), self.maxProtocol());
 		VersionRange theirs = new VersionRange(finding.lowestVersion(), finding.highestVersion());
 		String problem = ": it speaks protocol " + theirs + ", but this node speaks " + own + ". The gossip library of "
 				+ ((theirs.highest() < own.lowest()) ? "that node" : "this node")
@@ -264,13 +264,13 @@ public final class JoinMonitor implements RunListener {
 			.forEach((seed) -> byFate.computeIfAbsent(describeOutcome(seed), (fate) -> new ArrayList<>())
 				.add(seed.toString()));
 		List<String> parts = new ArrayList<>();
-		byFate.forEach((fate, addresses) -> parts.add(Names.list(addresses, SHOWN_MAX) + " " + fate));
+		byFate.forEach((fate, addresses) -> parts.add(Names.list(addresses, MAX_SHOWN) + " " + fate));
 		parts.addAll(found.problems());
 		List<String> names = found.texts()
 			.stream()
 			.filter((text) -> found.addresses().stream().noneMatch((seed) -> text.endsWith(seed.toString())))
 			.toList();
-		return "Seeds" + (names.isEmpty() ? "" : " (" + Names.list(names, SHOWN_MAX) + ")") + ": "
+		return "Seeds" + (names.isEmpty() ? "" : " (" + Names.list(names, MAX_SHOWN) + ")") + ": "
 				+ String.join("; ", parts) + ".";
 	}
 

@@ -28,7 +28,7 @@ public final class NodeLog {
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
 	/** Unnamed nodes are called {@code label@address}, and names have 128 bytes. */
-	private static final int LABEL_CHARS_MAX = 24;
+	private static final int MAX_LABEL_CHARS = 24;
 
 	/** Logs joining and leaving, which mean nothing for a standalone node. */
 	private final Logger membership;
@@ -56,7 +56,7 @@ public final class NodeLog {
 	public static String label(GossipConfig config) {
 		String service = config.find(Settings.SERVICE).orElse(config.get(Settings.CLUSTER));
 		return config.find(Settings.NODE_NAME)
-			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
+			.orElse(Names.clean(service.substring(0, Math.min(service.length(), MAX_LABEL_CHARS))));
 	}
 
 	/**

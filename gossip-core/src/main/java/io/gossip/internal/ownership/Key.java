@@ -20,18 +20,18 @@ record Key(boolean isJob, String name) implements Comparable<Key> {
 	 */
 	static final Key UNDECLARED = new Key(false, "");
 
-	private static final int CHARS_MAX = 200;
+	private static final int MAX_CHARS = 200;
 
 	/** An abbreviated key also has three dots and a hash. */
-	private static final int ABBREVIATED_CHARS_MAX = CHARS_MAX + 3 + 16;
+	private static final int MAX_ABBREVIATED_CHARS = MAX_CHARS + 3 + 16;
 
-	private static final int LISTED_MAX = 10;
+	private static final int MAX_LISTED = 10;
 
 	/** Returns a key of the application, abbreviated so that it fits into a report. */
 	static Key of(String name) {
 		Objects.requireNonNull(name, "key");
-		return new Key(false, (name.length() <= CHARS_MAX) ? name
-				: name.substring(0, CHARS_MAX) + "..." + Long.toHexString(KeyOwner.hash(name)));
+		return new Key(false, (name.length() <= MAX_CHARS) ? name
+				: name.substring(0, MAX_CHARS) + "..." + Long.toHexString(KeyOwner.hash(name)));
 	}
 
 	static Key ofJob(String name) {
@@ -40,12 +40,12 @@ record Key(boolean isJob, String name) implements Comparable<Key> {
 
 	static Key read(DataInput in) throws IOException {
 		return in.readBoolean() ? ofJob(DataStreams.readText(in, "job", Names::isJob))
-				: new Key(false, DataStreams.readText(in, "key", (name) -> name.length() <= ABBREVIATED_CHARS_MAX));
+				: new Key(false, DataStreams.readText(in, "key", (name) -> name.length() <= MAX_ABBREVIATED_CHARS));
 	}
 
 	/** Returns the first few of some keys, for a message. */
 	static String list(Collection<Key> keys) {
-		return Names.list(keys, LISTED_MAX);
+		return Names.list(keys, MAX_LISTED);
 	}
 
 	/** Returns what an instance must have declared in order to own this key. */

@@ -21,7 +21,7 @@ final class QuorumLease {
 	static final int INTERVALS = 3;
 
 	/** The number of failed instances that one round of heartbeats includes. */
-	private static final int FAILED_MAX = 16;
+	private static final int MAX_FAILED = 16;
 
 	private final int quorum;
 
@@ -59,7 +59,7 @@ final class QuorumLease {
 		if (isSearching) {
 			List<Member> failed = voters(
 					this.node.view().all().stream().filter((status) -> status.state() == MemberState.FAILED));
-			for (int i = 0; i < Math.min(failed.size(), FAILED_MAX); i++) {
+			for (int i = 0; i < Math.min(failed.size(), MAX_FAILED); i++) {
 				this.failedOffset = (this.failedOffset + 1) % failed.size();
 				receivers.add(failed.get(this.failedOffset));
 			}

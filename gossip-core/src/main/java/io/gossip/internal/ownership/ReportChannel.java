@@ -23,10 +23,10 @@ final class ReportChannel {
 
 	private static final int PART_BYTES = 16 * 1024;
 
-	private static final int PARTS_MAX = 255;
+	private static final int MAX_PARTS = 255;
 
 	/** Limits the memory that reports take whose last parts never arrive. */
-	private static final int UNFINISHED_MAX = 16;
+	private static final int MAX_UNFINISHED = 16;
 
 	private final OwnershipNode node;
 
@@ -103,7 +103,7 @@ final class ReportChannel {
 		if (header.index + 1 >= header.count) {
 			return parts.bytes.toByteArray();
 		}
-		if (this.unfinished.size() >= UNFINISHED_MAX) {
+		if (this.unfinished.size() >= MAX_UNFINISHED) {
 			this.unfinished.clear();
 		}
 		this.unfinished.put(origin.id(), new Parts(header.next(), parts.bytes));
@@ -140,7 +140,7 @@ final class ReportChannel {
 			out.writeInt(this.receiverStart);
 			out.writeInt(this.serial);
 			out.writeByte(this.index);
-			out.writeByte(Math.min(this.count, PARTS_MAX));
+			out.writeByte(Math.min(this.count, MAX_PARTS));
 		}
 
 		static Header read(DataInput in) throws IOException {

@@ -29,7 +29,7 @@ public final class RunningWork {
 	/** Longer than the triggers of one schedule are apart on different instances. */
 	static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private static final int RECENT_MAX = 1000;
+	private static final int MAX_RECENT = 1000;
 
 	private final Scheduler scheduler;
 
@@ -128,7 +128,7 @@ public final class RunningWork {
 	synchronized void remember(Key key) {
 		this.ranNanos.remove(key);
 		this.ranNanos.put(key, this.scheduler.nanoTime());
-		if (this.ranNanos.size() > RECENT_MAX) {
+		if (this.ranNanos.size() > MAX_RECENT) {
 			this.ranNanos.remove(this.ranNanos.keySet().iterator().next());
 		}
 	}

@@ -40,7 +40,7 @@ final class EngineDriver implements Inbound, Effects {
 
 	private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-	private static final int EARLY_FRAMES_MAX = 32;
+	private static final int MAX_EARLY_FRAMES = 32;
 
 	private final Scheduler scheduler;
 
@@ -189,7 +189,7 @@ final class EngineDriver implements Inbound, Effects {
 	@Override
 	public void onFrame(Address from, byte[] buffer, int offset, int length) {
 		GossipEngine running = this.engine;
-		if (running != null && running.phase() == NodePhase.STOPPED && this.early.size() < EARLY_FRAMES_MAX) {
+		if (running != null && running.phase() == NodePhase.STOPPED && this.early.size() < MAX_EARLY_FRAMES) {
 			byte[] frame = Arrays.copyOfRange(buffer, offset, offset + length);
 			this.early.add(() -> onPacket(true, from, frame, 0, length));
 		}

@@ -30,9 +30,9 @@ final class NodeMetadata {
 	 * The library has 32 entries and 4,096 bytes of a record. These limits leave room for
 	 * the three entries that each run adds: start time, readiness and ownership.
 	 */
-	private static final int LIBRARY_ENTRIES_MAX = 29;
+	private static final int MAX_LIBRARY_ENTRIES = 29;
 
-	private static final int LIBRARY_BYTES_MAX = 3968;
+	private static final int MAX_LIBRARY_BYTES = 3968;
 
 	final Part labels;
 
@@ -65,10 +65,10 @@ final class NodeMetadata {
 			.ifPresent((problem) -> {
 				throw new IllegalArgumentException("Other members could not call this one, because " + problem);
 			});
-		if (entries.size() > LIBRARY_ENTRIES_MAX || bytes > LIBRARY_BYTES_MAX) {
+		if (entries.size() > MAX_LIBRARY_ENTRIES || bytes > MAX_LIBRARY_BYTES) {
 			throw new GossipException.LimitReached("library-metadata",
 					"The library's metadata would have " + entries.size() + " entries with " + bytes
-							+ " bytes, and the limits are " + LIBRARY_ENTRIES_MAX + " and " + LIBRARY_BYTES_MAX
+							+ " bytes, and the limits are " + MAX_LIBRARY_ENTRIES + " and " + MAX_LIBRARY_BYTES
 							+ ". Each shared cache takes 13 or 26 bytes, so share fewer caches");
 		}
 	}

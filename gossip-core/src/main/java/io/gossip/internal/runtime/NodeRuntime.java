@@ -55,7 +55,7 @@ public final class NodeRuntime {
 	/** How long {@link #close()} waits for listeners. */
 	private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final Duration WORK_TIMEOUT_MAX = Duration.ofDays(365);
+	private static final Duration MAX_WORK_TIMEOUT = Duration.ofDays(365);
 
 	final NodeComponents components;
 
@@ -266,7 +266,7 @@ public final class NodeRuntime {
 	}
 
 	private CompletableFuture<Void> beginDrain(Duration timeout) {
-		if (timeout.isNegative() || timeout.compareTo(WORK_TIMEOUT_MAX) > 0) {
+		if (timeout.isNegative() || timeout.compareTo(MAX_WORK_TIMEOUT) > 0) {
 			throw new IllegalArgumentException("The timeout must be between zero and a year, not " + timeout);
 		}
 		return begin((shutdown) -> shutdown.drain(timeout));

@@ -94,8 +94,8 @@ final class PublishedState {
 	synchronized void announceLater(Supplier<SortedMap<String, String>> metadata) {
 		MemberRecord old = (MemberRecord) self();
 		this.self = new MemberRecord(old.id(), old.startId(), old.name(), old.address(), old.zone(),
-				Collections.unmodifiableSortedMap(metadata.get()), old.contentVersion(), old.protocolMin(),
-				old.protocolMax(), old.toleratedPauseMillis(), old.predecessors(), old.keyId());
+				Collections.unmodifiableSortedMap(metadata.get()), old.contentVersion(), old.minProtocol(),
+				old.maxProtocol(), old.toleratedPauseMillis(), old.predecessors(), old.keyId());
 	}
 
 	ClusterView view() {

@@ -93,8 +93,8 @@ public interface Transport {
 		}
 
 		/** Returns the packet buffers that nodes on the same thread share. */
-		default PacketScratch scratch(int frameBytesMax) {
-			return new PacketScratch(frameBytesMax);
+		default PacketScratch scratch(int maxFrameBytes) {
+			return new PacketScratch(maxFrameBytes);
 		}
 
 	}

@@ -28,12 +28,12 @@ public final class DatagramCipher {
 	/**
 	 * Creates the cipher of a run.
 	 * @param random the source of the session number
-	 * @param membersMax the maximum number of members, which bounds the replay protection
+	 * @param maxMembers the maximum number of members, which bounds the replay protection
 	 */
-	public DatagramCipher(NodeKeys keys, RandomGenerator random, int membersMax) {
+	public DatagramCipher(NodeKeys keys, RandomGenerator random, int maxMembers) {
 		this.keys = keys;
-		this.decryptor = new DatagramDecryptor(keys.all(), 2 * membersMax);
-		this.encryptingSources = new EncryptingSources<>(2 * membersMax);
+		this.decryptor = new DatagramDecryptor(keys.all(), 2 * maxMembers);
+		this.encryptingSources = new EncryptingSources<>(2 * maxMembers);
 		this.encryptor = keys.isEncrypted() ? new DatagramEncryptor(keys.all(), random) : null;
 	}
 

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 final class MemoryHandshake {
 
 	/** The maximum number of steps of a handshake. A successful one needs about ten. */
-	private static final int STEPS_MAX = 200;
+	private static final int MAX_STEPS = 200;
 
 	private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -38,7 +38,7 @@ final class MemoryHandshake {
 		MemoryHandshake memory = new MemoryHandshake(opener);
 		opener.beginHandshake();
 		acceptor.beginHandshake();
-		for (int i = 0; i < STEPS_MAX; i++) {
+		for (int i = 0; i < MAX_STEPS; i++) {
 			memory.step(opener, memory.toOpener, memory.toAcceptor);
 			memory.step(acceptor, memory.toAcceptor, memory.toOpener);
 			if (isDone(opener) && isDone(acceptor)) {

@@ -43,7 +43,7 @@ public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, In
 	 * The maximum number of names that are read from a certificate. Further names are
 	 * ignored.
 	 */
-	private static final int NAMES_MAX = 64;
+	private static final int MAX_NAMES = 64;
 
 	/**
 	 * Returns the identities in a certificate, none if it cannot be read.
@@ -62,7 +62,7 @@ public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, In
 			isForBothSides = usages == null || usages.containsAll(BOTH_SIDES) || usages.contains(ANY_USAGE);
 			Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
 			for (List<?> name : (alternatives != null) ? alternatives : List.<List<?>>of()) {
-				if ((name.get(0).equals(DNS) || name.get(0).equals(URI)) && names.size() < NAMES_MAX) {
+				if ((name.get(0).equals(DNS) || name.get(0).equals(URI)) && names.size() < MAX_NAMES) {
 					names.add(String.valueOf(name.get(1)));
 				}
 			}

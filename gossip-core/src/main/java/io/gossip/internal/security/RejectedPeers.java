@@ -27,7 +27,7 @@ public final class RejectedPeers {
 	 */
 	private static final int DATAGRAMS = 4;
 
-	private static final int SOURCES_MAX = 64;
+	private static final int MAX_SOURCES = 64;
 
 	private static final String SSL_BUNDLE = "gossip.security.ssl.bundle";
 
@@ -76,7 +76,7 @@ public final class RejectedPeers {
 	 * row were refused
 	 */
 	public boolean isStranger(Address source) {
-		if (this.refused.size() >= SOURCES_MAX && !this.refused.containsKey(source)) {
+		if (this.refused.size() >= MAX_SOURCES && !this.refused.containsKey(source)) {
 			this.refused.remove(this.refused.keySet().iterator().next());
 		}
 		return this.refused.merge(source, 1, Integer::sum) >= DATAGRAMS;

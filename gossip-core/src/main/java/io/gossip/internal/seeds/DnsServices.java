@@ -28,7 +28,7 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	public static final String HOST_SERVERS = "dns:";
 
 	/** The maximum number of records that are read. Real services have far fewer. */
-	static final int RECORDS_MAX = 4096;
+	static final int MAX_RECORDS = 4096;
 
 	/**
 	 * The timeout of the first query to a name server. The JDK doubles it for the second
@@ -108,7 +108,7 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 			Attribute records = context.getAttributes(name.endsWith(".") ? name : name + ".", new String[] { type })
 				.get(type);
 			return (records == null) ? List.of()
-					: Collections.list(records.getAll()).stream().limit(RECORDS_MAX).map(String::valueOf).toList();
+					: Collections.list(records.getAll()).stream().limit(MAX_RECORDS).map(String::valueOf).toList();
 		}
 		finally {
 			context.close();

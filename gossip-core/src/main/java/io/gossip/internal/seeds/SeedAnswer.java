@@ -14,17 +14,17 @@ import io.gossip.Address;
 final class SeedAnswer {
 
 	/** The maximum number of addresses that one search returns. */
-	static final int ADDRESSES_MAX = 256;
+	static final int MAX_ADDRESSES = 256;
 
 	/**
 	 * The maximum number of names that one search looks up. Each lookup may take seconds.
 	 */
-	static final int LOOKUPS_MAX = 256;
+	static final int MAX_LOOKUPS = 256;
 
 	/** The maximum number of problems that one search describes. */
-	static final int PROBLEMS_MAX = 8;
+	static final int MAX_PROBLEMS = 8;
 
-	private static final int TEXT_CHARS_MAX = 120;
+	private static final int MAX_TEXT_CHARS = 120;
 
 	private final Set<Address> addresses = new LinkedHashSet<>();
 
@@ -46,10 +46,10 @@ final class SeedAnswer {
 
 	/** Counts the lookup of a name, and returns whether the search may still make it. */
 	boolean takeLookup() {
-		if (++this.lookups == LOOKUPS_MAX + 1) {
-			problem("only the first " + LOOKUPS_MAX + " names are looked up");
+		if (++this.lookups == MAX_LOOKUPS + 1) {
+			problem("only the first " + MAX_LOOKUPS + " names are looked up");
 		}
-		return this.lookups <= LOOKUPS_MAX && this.addresses.size() < ADDRESSES_MAX;
+		return this.lookups <= MAX_LOOKUPS && this.addresses.size() < MAX_ADDRESSES;
 	}
 
 	/** Begins to collect the addresses of another seed. */
@@ -64,7 +64,7 @@ final class SeedAnswer {
 	}
 
 	void address(Address address, boolean isOptional) {
-		if (this.addresses.size() < ADDRESSES_MAX) {
+		if (this.addresses.size() < MAX_ADDRESSES) {
 			this.addresses.add(address);
 			if (!isOptional) {
 				this.required.add(address);
@@ -84,12 +84,12 @@ final class SeedAnswer {
 
 	void problem(String seed, String what) {
 		String shown = seed.strip().replaceAll("\\p{Cntrl}", "?");
-		problem("'" + ((shown.length() > TEXT_CHARS_MAX) ? shown.substring(0, TEXT_CHARS_MAX) + "..." : shown) + "' "
+		problem("'" + ((shown.length() > MAX_TEXT_CHARS) ? shown.substring(0, MAX_TEXT_CHARS) + "..." : shown) + "' "
 				+ what);
 	}
 
 	void problem(String sentence) {
-		if (this.problems.size() < PROBLEMS_MAX) {
+		if (this.problems.size() < MAX_PROBLEMS) {
 			this.problems.add(sentence);
 		}
 		else {

@@ -14,9 +14,9 @@ final class SeedFile {
 	/**
 	 * The maximum size of the file in bytes. A few seeds are enough to find the cluster.
 	 */
-	static final int BYTES_MAX = 64 * 1024;
+	static final int MAX_BYTES = 64 * 1024;
 
-	static final int LINES_MAX = 1000;
+	static final int MAX_LINES = 1000;
 
 	private SeedFile() {
 	}
@@ -28,12 +28,12 @@ final class SeedFile {
 	 */
 	static List<String> read(Path path) throws IOException {
 		byte[] bytes = bytes(path);
-		if (bytes.length > BYTES_MAX) {
-			throw new IOException("has more than " + BYTES_MAX + " bytes; a few seeds are enough");
+		if (bytes.length > MAX_BYTES) {
+			throw new IOException("has more than " + MAX_BYTES + " bytes; a few seeds are enough");
 		}
 		List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
-		if (lines.size() > LINES_MAX) {
-			throw new IOException("has more than " + LINES_MAX + " lines; a few seeds are enough");
+		if (lines.size() > MAX_LINES) {
+			throw new IOException("has more than " + MAX_LINES + " lines; a few seeds are enough");
 		}
 		return lines.stream().map((line) -> line.split("#", 2)[0].strip()).filter((seed) -> !seed.isEmpty()).toList();
 	}
@@ -44,7 +44,7 @@ final class SeedFile {
 			throw new IOException("is not a file");
 		}
 		try (InputStream in = Files.newInputStream(path)) {
-			return in.readNBytes(BYTES_MAX + 1);
+			return in.readNBytes(MAX_BYTES + 1);
 		}
 		catch (NoSuchFileException ex) {
 			throw new IOException("does not exist", ex);

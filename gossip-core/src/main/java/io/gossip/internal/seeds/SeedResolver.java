@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class SeedResolver {
 
 	/** The maximum number of hosts that are looked up for one service. */
-	static final int SERVICE_HOSTS_MAX = 64;
+	static final int MAX_SERVICE_HOSTS = 64;
 
 	/** An IP address, which the JVM parses without asking anybody. */
 	private static final Pattern LITERAL = Pattern
@@ -235,7 +235,7 @@ public final class SeedResolver {
 		List<SeedAddress> hosts = answerOf(this.serviceQueries.of(name, () -> this.services.services(name)), text, name,
 				answer);
 		if (hosts != null) {
-			hosts.stream().limit(SERVICE_HOSTS_MAX).forEach((host) -> resolve(text, host, false, answer));
+			hosts.stream().limit(MAX_SERVICE_HOSTS).forEach((host) -> resolve(text, host, false, answer));
 		}
 	}
 
@@ -294,7 +294,7 @@ public final class SeedResolver {
 		boolean isOwnLoopback = bound.isLoopbackAddress() && found.contains(bound);
 		return found.stream()
 			.filter((address) -> !isOwnLoopback || address.getAddress().length == bound.getAddress().length)
-			.limit(SeedAnswer.ADDRESSES_MAX)
+			.limit(SeedAnswer.MAX_ADDRESSES)
 			.toList();
 	}
 

@@ -32,21 +32,21 @@ public final class StateFile {
 	 * The largest version number that a file may contain. It is about half of what an
 	 * {@code int} can hold, so that the node can still raise the number.
 	 */
-	static final int VERSION_MAX = 1 << 30;
+	static final int MAX_VERSION = 1 << 30;
 
 	/**
 	 * The maximum size of the file in bytes. This is enough for two names of 128 bytes,
 	 * two numbers and the text around them.
 	 */
-	static final int BYTES_MAX = 1024;
+	static final int MAX_BYTES = 1024;
 
 	private static final String SETTING = "node.state-directory";
 
 	private static final String TITLE = "gossip node state 1";
 
-	private static final int ENTRIES_BYTES_MAX = 8 << 20;
+	private static final int MAX_ENTRIES_BYTES = 8 << 20;
 
-	private static final int READABLE_CHARS_MAX = 40;
+	private static final int MAX_READABLE_CHARS = 40;
 
 	private final String cluster;
 
@@ -62,10 +62,10 @@ public final class StateFile {
 		this.cluster = cluster;
 		this.name = name;
 		String base = fileName(cluster, name);
-		this.file = new ChecksummedFile(directory.resolve(base + ".state"), BYTES_MAX);
-		this.values = new Entries(new ChecksummedFile(directory.resolve(base + ".values"), ENTRIES_BYTES_MAX),
+		this.file = new ChecksummedFile(directory.resolve(base + ".state"), MAX_BYTES);
+		this.values = new Entries(new ChecksummedFile(directory.resolve(base + ".values"), MAX_ENTRIES_BYTES),
 				"gossip cluster values 1", Values::isRestorable);
-		this.jobs = new Entries(new ChecksummedFile(directory.resolve(base + ".jobs"), ENTRIES_BYTES_MAX),
+		this.jobs = new Entries(new ChecksummedFile(directory.resolve(base + ".jobs"), MAX_ENTRIES_BYTES),
 				"gossip scheduled jobs 1", JobMemory::isRestorable);
 	}
 
@@ -126,7 +126,7 @@ public final class StateFile {
 	 */
 	private static String fileName(String cluster, String name) {
 		String readable = name.replaceAll("[^A-Za-z0-9_-]+", "-");
-		return "gossip-" + readable.substring(0, Math.min(readable.length(), READABLE_CHARS_MAX)) + "-"
+		return "gossip-" + readable.substring(0, Math.min(readable.length(), MAX_READABLE_CHARS)) + "-"
 				+ HexFormat.of().toHexDigits(NodeId.ofName(cluster, name).value());
 	}
 
@@ -158,11 +158,11 @@ public final class StateFile {
 	private static int version(String key, String line) throws IOException {
 		if (line.matches(key + "[1-9][0-9]{0,9}")) {
 			long version = Long.parseLong(line.substring(key.length()));
-			if (version <= VERSION_MAX) {
+			if (version <= MAX_VERSION) {
 				return (int) version;
 			}
 		}
-		throw new IOException("it has '" + Names.clean(line) + "' instead of " + key + "1 to " + VERSION_MAX);
+		throw new IOException("it has '" + Names.clean(line) + "' instead of " + key + "1 to " + MAX_VERSION);
 	}
 
 	/**

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * block.
  *
  * @param path the file
- * @param bytesMax the maximum size of a valid file
+ * @param maxBytes the maximum size of a valid file
  */
-public record ChecksummedFile(Path path, int bytesMax) {
+public record ChecksummedFile(Path path, int maxBytes) {
 
 	private static final String CHECKSUM = "crc32=";
 
@@ -70,7 +70,7 @@ public record ChecksummedFile(Path path, int bytesMax) {
 		}
 		restrictToOwner();
 		try (InputStream in = Files.newInputStream(this.path, LinkOption.NOFOLLOW_LINKS)) {
-			return in.readNBytes(this.bytesMax + 1);
+			return in.readNBytes(this.maxBytes + 1);
 		}
 	}
 
@@ -94,8 +94,8 @@ public record ChecksummedFile(Path path, int bytesMax) {
 		if (bytes == null) {
 			throw new IOException("it is not a regular file");
 		}
-		if (bytes.length > this.bytesMax) {
-			throw new IOException("it is longer than " + this.bytesMax + " bytes");
+		if (bytes.length > this.maxBytes) {
+			throw new IOException("it is longer than " + this.maxBytes + " bytes");
 		}
 		String all = new String(bytes, StandardCharsets.UTF_8);
 		String text = all.substring(0, Math.max(0, all.lastIndexOf(CHECKSUM)));

@@ -20,16 +20,16 @@ public final class FairExecutor<S> {
 
 	private final Executor executor;
 
-	private final int waitingMax;
+	private final int maxWaiting;
 
 	/** The waiting tasks, in the order in which their sources have their turn. */
 	private final Map<S, Deque<Runnable>> waiting = new LinkedHashMap<>();
 
 	private int size;
 
-	public FairExecutor(Executor executor, int waitingMax) {
+	public FairExecutor(Executor executor, int maxWaiting) {
 		this.executor = executor;
-		this.waitingMax = waitingMax;
+		this.maxWaiting = maxWaiting;
 	}
 
 	public void execute(S source, Runnable task) {
@@ -41,7 +41,7 @@ public final class FairExecutor<S> {
 	/** Returns false if the task has taken the place of another. */
 	private synchronized boolean add(S source, Runnable task) {
 		this.waiting.computeIfAbsent(source, (absent) -> new ArrayDeque<>()).add(task);
-		if (this.size < this.waitingMax) {
+		if (this.size < this.maxWaiting) {
 			this.size++;
 			return true;
 		}

@@ -156,11 +156,11 @@ public final class NodeCalls {
 	 */
 	public record Limit(String name, Semaphore room, String problem) {
 
-		private static final int CALLS_MAX = 4096;
+		private static final int MAX_CALLS = 4096;
 
 		public static Limit ofCalls() {
-			return new Limit("asynchronous calls", new Semaphore(CALLS_MAX), "The call was refused, because "
-					+ CALLS_MAX + " others wait for this node. Wait for earlier stages before you make more calls");
+			return new Limit("asynchronous calls", new Semaphore(MAX_CALLS), "The call was refused, because "
+					+ MAX_CALLS + " others wait for this node. Wait for earlier stages before you make more calls");
 		}
 
 	}

@@ -23,7 +23,7 @@ public final class Warnings {
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
 	/** A fault of a whole service can cause a warning for each of its members. */
-	private static final int SHOWN_MAX = 50;
+	private static final int MAX_SHOWN = 50;
 
 	private static final long NOTICE_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -114,7 +114,7 @@ public final class Warnings {
 	/** Returns the texts of the current warnings, the most serious first. */
 	public synchronized List<String> texts() {
 		this.entries.entrySet().removeIf((entry) -> textOf(entry.getKey().kind, entry.getValue()) == null);
-		return this.entries.values().stream().map(Entry::text).limit(SHOWN_MAX).toList();
+		return this.entries.values().stream().map(Entry::text).limit(MAX_SHOWN).toList();
 	}
 
 	private @Nullable String textOf(Warning kind, @Nullable Entry entry) {

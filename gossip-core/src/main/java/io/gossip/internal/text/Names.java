@@ -19,10 +19,10 @@ public final class Names {
 	public static final String RULE = "no control characters, and no space at either end";
 
 	/** The maximum length of the name of a service in bytes of UTF-8. */
-	public static final int SERVICE_BYTES_MAX = 255;
+	public static final int MAX_SERVICE_BYTES = 255;
 
 	/** The maximum length of the name of a scheduled job. */
-	public static final int JOB_CHARS_MAX = 200;
+	public static final int MAX_JOB_CHARS = 200;
 
 	private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]+");
 
@@ -34,9 +34,9 @@ public final class Names {
 	}
 
 	/** Returns whether a name is valid, and has an allowed number of bytes in UTF-8. */
-	public static boolean isValid(String name, int bytesMin, int bytesMax) {
+	public static boolean isValid(String name, int minBytes, int maxBytes) {
 		int bytes = name.getBytes(StandardCharsets.UTF_8).length;
-		return bytes >= bytesMin && bytes <= bytesMax && isValid(name);
+		return bytes >= minBytes && bytes <= maxBytes && isValid(name);
 	}
 
 	/**
@@ -45,11 +45,11 @@ public final class Names {
 	 * more bytes.
 	 */
 	public static boolean isService(String name) {
-		return !name.isEmpty() && name.length() <= SERVICE_BYTES_MAX && isValid(name);
+		return !name.isEmpty() && name.length() <= MAX_SERVICE_BYTES && isValid(name);
 	}
 
 	public static boolean isJob(String name) {
-		return !name.isEmpty() && name.length() <= JOB_CHARS_MAX && isValid(name);
+		return !name.isEmpty() && name.length() <= MAX_JOB_CHARS && isValid(name);
 	}
 
 	/**
@@ -61,9 +61,9 @@ public final class Names {
 	}
 
 	/** Lists the first few of some things for a message, and counts the others. */
-	public static String list(Collection<?> all, int shownMax) {
-		String shown = String.join(", ", all.stream().limit(shownMax).map(Object::toString).toList());
-		return (all.size() > shownMax) ? shown + " and " + (all.size() - shownMax) + " more" : shown;
+	public static String list(Collection<?> all, int maxShown) {
+		String shown = String.join(", ", all.stream().limit(maxShown).map(Object::toString).toList());
+		return (all.size() > maxShown) ? shown + " and " + (all.size() - maxShown) + " more" : shown;
 	}
 
 	/** Makes any text a valid name, which may be empty. */

@@ -27,7 +27,7 @@ final class DirectSender {
 
 	private static final int WINDOW_BYTES = 32 * 1024;
 
-	private static final int WAITING_BYTES_MAX = 64 << 20;
+	private static final int MAX_WAITING_BYTES = 64 << 20;
 
 	/** What a message costs besides its payload, which also limits a window to 16. */
 	private static final int MESSAGE_BYTES = WINDOW_BYTES / 16;
@@ -53,7 +53,7 @@ final class DirectSender {
 	}
 
 	void send(Member receiver, String topic, byte[] payload, CompletableFuture<Void> result) {
-		if (this.waitingBytes >= WAITING_BYTES_MAX && !topic.startsWith(NodeTopics.RESERVED)) {
+		if (this.waitingBytes >= MAX_WAITING_BYTES && !topic.startsWith(NodeTopics.RESERVED)) {
 			throw this.calls.refuse("send queue", "The message for " + receiver + " was not sent,"
 					+ " because too many wait for their receivers. Wait for earlier messages before you send more");
 		}

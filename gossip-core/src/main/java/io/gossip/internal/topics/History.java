@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 /** The messages that this node has recently published on one topic. */
 final class History {
 
-	static final int BYTES_MAX = 4 << 20;
+	static final int MAX_BYTES = 4 << 20;
 
-	static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+	static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
 	/** What keeping a message costs besides its payload. */
 	static final int ENTRY_BYTES = 100;
@@ -40,7 +40,7 @@ final class History {
 	private void trim(long nowNanos) {
 		while (!this.entries.isEmpty()) {
 			Entry oldest = this.entries.getFirst();
-			if (this.bytes <= BYTES_MAX && nowNanos - oldest.publishedNanos <= AGE_NANOS_MAX) {
+			if (this.bytes <= MAX_BYTES && nowNanos - oldest.publishedNanos <= MAX_AGE_NANOS) {
 				return;
 			}
 			this.entries.removeFirst();
@@ -50,12 +50,12 @@ final class History {
 	}
 
 	/** Returns the first of the wanted messages, and at least one if there is any. */
-	List<Entry> find(long nowNanos, Control.Fetch wanted, int bytesMax) {
+	List<Entry> find(long nowNanos, Control.Fetch wanted, int maxBytes) {
 		trim(nowNanos);
 		List<Entry> found = new ArrayList<>();
 		int foundBytes = 0;
 		for (Entry entry : this.entries) {
-			if (foundBytes >= bytesMax) {
+			if (foundBytes >= maxBytes) {
 				break;
 			}
 			if (entry.number >= wanted.from() && entry.publishedNanos - wanted.sinceNanos() >= 0) {

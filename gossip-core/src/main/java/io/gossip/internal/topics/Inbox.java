@@ -20,10 +20,10 @@ final class Inbox {
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/** Messages that are known to exist are given up after this many vain fetches. */
-	private static final int FETCHES_MAX = 10;
+	private static final int MAX_FETCHES = 10;
 
 	/** The size of a gap comes from a peer, and must not make a counter overflow. */
-	private static final long LOST_MAX = 1_000_000;
+	private static final long MAX_LOST = 1_000_000;
 
 	private final TopicChannel channel;
 
@@ -177,7 +177,7 @@ final class Inbox {
 
 	private void reportLost(long count, boolean isUnreachable) {
 		if (count > 0 && this.channel.isListenedTo()) {
-			this.messenger.reportLost(this.channel.name(), this.publisher, Math.min(count, LOST_MAX), isUnreachable);
+			this.messenger.reportLost(this.channel.name(), this.publisher, Math.min(count, MAX_LOST), isUnreachable);
 		}
 	}
 
@@ -218,7 +218,7 @@ final class Inbox {
 		}
 		if (this.next == nextBefore && this.next < this.known && !this.early.containsKey(this.next)
 				&& this.channel.hasRoom()) {
-			if (this.fetches < FETCHES_MAX) {
+			if (this.fetches < MAX_FETCHES) {
 				fetch();
 			}
 			else {

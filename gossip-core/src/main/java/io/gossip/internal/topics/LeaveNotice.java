@@ -34,7 +34,7 @@ record LeaveNotice(List<Entry> entries) {
 
 	/** Returns null if the notice is malformed, or larger than gossip can carry. */
 	static @Nullable LeaveNotice decode(long nowNanos, byte[] bytes) {
-		if (bytes.length > WireLimits.BROADCAST_BYTES_MAX) {
+		if (bytes.length > WireLimits.MAX_BROADCAST_BYTES) {
 			return null;
 		}
 		ByteBuffer in = ByteBuffer.wrap(bytes);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class Publisher {
 
 	/** The largest audience to which messages are sent directly, except for caches. */
-	static final int DIRECT_MAX = 64;
+	static final int MAX_DIRECT = 64;
 
 	/**
 	 * A node leaves no sooner than this after its last message. A member that has joined
@@ -53,7 +53,7 @@ final class Publisher {
 	/** The pause before a reminder is this fraction of the last message's age. */
 	private static final int REMINDERS_PER_AGE = 5;
 
-	private static final int REPLAY_BYTES_MAX = 64 * 1024;
+	private static final int MAX_REPLAY_BYTES = 64 * 1024;
 
 	private final Scheduler scheduler;
 
@@ -61,7 +61,7 @@ final class Publisher {
 
 	private final int startId;
 
-	private final int cacheDirectMax;
+	private final int maxCacheDirect;
 
 	private final Map<String, Feed> feeds = new TreeMap<>();
 
@@ -78,9 +78,9 @@ final class Publisher {
 
 	private boolean isNoticeDue;
 
-	Publisher(Scheduler scheduler, Messenger messenger, int connectionsMax) {
+	Publisher(Scheduler scheduler, Messenger messenger, int maxConnections) {
 		// Each instance takes a connection in each direction, and a fifth stays free.
-		this.cacheDirectMax = 2 * connectionsMax / 5;
+		this.maxCacheDirect = 2 * maxConnections / 5;
 		this.scheduler = scheduler;
 		this.ticks = CoalescingTask.delayed(scheduler, TICK_NANOS, this::tick);
 		this.messenger = messenger;
@@ -116,7 +116,7 @@ final class Publisher {
 	}
 
 	private static boolean fitsBroadcast(String topic, byte[] message) {
-		return topic.getBytes(StandardCharsets.UTF_8).length + message.length <= WireLimits.BROADCAST_BYTES_MAX;
+		return topic.getBytes(StandardCharsets.UTF_8).length + message.length <= WireLimits.MAX_BROADCAST_BYTES;
 	}
 
 	private @Nullable List<Member> directAudience(Feed feed) {
@@ -130,7 +130,7 @@ final class Publisher {
 	/** Returns the members that a topic concerns, or null if they are too many. */
 	private @Nullable List<Member> findDirectAudience(TopicChannel channel) {
 		Member self = this.messenger.self();
-		int max = directMax(channel);
+		int max = maxDirect(channel);
 		List<Member> audience = new ArrayList<>();
 		this.messenger.view().forEachMember((id) -> audience.size() <= max, (member) -> {
 			if (!member.equals(self) && channel.concerns(member)) {
@@ -141,8 +141,8 @@ final class Publisher {
 		return (audience.size() <= max) ? audience : null;
 	}
 
-	private int directMax(TopicChannel channel) {
-		return channel.isOfCache() ? this.cacheDirectMax : DIRECT_MAX;
+	private int maxDirect(TopicChannel channel) {
+		return channel.isOfCache() ? this.maxCacheDirect : MAX_DIRECT;
 	}
 
 	private Receiver expectFrom(Member member, long confirmedVersion) {
@@ -177,7 +177,7 @@ final class Publisher {
 
 	private void catchUp(Member member, Feed feed) {
 		// When a partition heals, more members may return than there are connections.
-		feed.isGossiped = this.unconfirmed.size() >= directMax(feed.channel) && directAudience(feed) == null;
+		feed.isGossiped = this.unconfirmed.size() >= maxDirect(feed.channel) && directAudience(feed) == null;
 		if (!feed.isGossiped) {
 			expectFrom(member, 0);
 		}
@@ -208,7 +208,7 @@ final class Publisher {
 				|| feed.isRepetition(this.scheduler.nanoTime(), sender, fetch)) {
 			return;
 		}
-		List<History.Entry> entries = feed.history.find(this.scheduler.nanoTime(), fetch, REPLAY_BYTES_MAX);
+		List<History.Entry> entries = feed.history.find(this.scheduler.nanoTime(), fetch, MAX_REPLAY_BYTES);
 		long from = entries.isEmpty() ? next : entries.get(0).number();
 		var unused = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.startId, from,
 				from + entries.size(), feed.history.hasDropped(fetch))
@@ -237,7 +237,7 @@ final class Publisher {
 			this.isLeaving = true;
 			this.version++;
 			ClusterView view = this.messenger.view();
-			this.isNoticeDue = view.size() > DIRECT_MAX + 1;
+			this.isNoticeDue = view.size() > MAX_DIRECT + 1;
 			Stream<Member> receivers = !this.isNoticeDue ? view.members().stream()
 					: channels.stream().map(this::findDirectAudience).filter(Objects::nonNull).flatMap(List::stream);
 			receivers.filter((member) -> !member.equals(this.messenger.self()))

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicChannel extends ListenerQueue<Object> {
 
-	private static final long QUEUED_BYTES_MAX = 1 << 24;
+	private static final long MAX_QUEUED_BYTES = 1 << 24;
 
 	private final String name;
 
@@ -34,7 +34,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private final Messenger messenger;
 
-	private final int queueMax;
+	private final int maxQueue;
 
 	private final Predicate<Member> audience;
 
@@ -54,13 +54,13 @@ final class TopicChannel extends ListenerQueue<Object> {
 	/** Messages that were published before this time do not concern this node. */
 	private long sinceNanos;
 
-	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, int queueMax,
+	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, int maxQueue,
 			Predicate<Member> audience) {
 		super(callbacks, "topic '" + name + "'");
 		this.name = name;
 		this.scheduler = scheduler;
 		this.messenger = messenger;
-		this.queueMax = queueMax;
+		this.maxQueue = maxQueue;
 		this.audience = audience;
 		this.sinceNanos = scheduler.nanoTime();
 	}
@@ -127,7 +127,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 		Inbox inbox = this.inboxes.get(source);
 		if (inbox != null) {
 			inbox.onPublisherEnded();
-			this.scheduler.schedule(History.AGE_NANOS_MAX, () -> {
+			this.scheduler.schedule(History.MAX_AGE_NANOS, () -> {
 				if (inbox.isClosed()) {
 					this.inboxes.remove(source, inbox);
 				}
@@ -136,15 +136,15 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	synchronized boolean hasRoom() {
-		boolean hasRoom = queued() < this.queueMax && this.queuedBytes < QUEUED_BYTES_MAX;
+		boolean hasRoom = queued() < this.maxQueue && this.queuedBytes < MAX_QUEUED_BYTES;
 		this.wasFull |= !hasRoom;
 		return hasRoom;
 	}
 
 	/** The last messages of leaving publishers may exceed the limits by one history. */
 	synchronized boolean hasReserve() {
-		return queued() - this.queueMax < History.BYTES_MAX / History.ENTRY_BYTES
-				&& this.queuedBytes - QUEUED_BYTES_MAX < History.BYTES_MAX;
+		return queued() - this.maxQueue < History.MAX_BYTES / History.ENTRY_BYTES
+				&& this.queuedBytes - MAX_QUEUED_BYTES < History.MAX_BYTES;
 	}
 
 	/**
@@ -152,7 +152,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * drop has to be fetched, which is slower than a fast publisher.
 	 */
 	boolean hasRoomInInboxes() {
-		return this.inboxes.values().stream().mapToLong(Inbox::earlyBytes).sum() < History.BYTES_MAX;
+		return this.inboxes.values().stream().mapToLong(Inbox::earlyBytes).sum() < History.MAX_BYTES;
 	}
 
 	void deliver(Member publisher, byte[] payload) {
@@ -168,7 +168,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 		long nowNanos = this.scheduler.nanoTime();
 		Direct last = this.lastDirect.get(sender.id());
 		if (last != null && last.startId == message.startId() && last.number - message.number() > 0
-				&& nowNanos - last.arrivedNanos < History.AGE_NANOS_MAX) {
+				&& nowNanos - last.arrivedNanos < History.MAX_AGE_NANOS) {
 			return new Control.Skip(last.startId, last.number);
 		}
 		this.lastDirect.put(sender.id(), new Direct(message.startId(), message.number(), nowNanos));
@@ -181,7 +181,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * @return false if the message is rejected, because too many already wait for that
 	 */
 	synchronized boolean deliverDirect(Member sender, byte[] payload, Runnable receipt) {
-		if (this.receipts.size() >= this.queueMax || this.queuedBytes >= 2 * QUEUED_BYTES_MAX) {
+		if (this.receipts.size() >= this.maxQueue || this.queuedBytes >= 2 * MAX_QUEUED_BYTES) {
 			return false;
 		}
 		if (hasRoom() && this.receipts.isEmpty()) {
@@ -217,7 +217,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 			this.scheduler.execute(receipt);
 		}
 		// A fast publisher would outrun its history while the inboxes wait for a timer.
-		if (this.wasFull && queued() <= this.queueMax / 2 && this.queuedBytes <= QUEUED_BYTES_MAX / 2) {
+		if (this.wasFull && queued() <= this.maxQueue / 2 && this.queuedBytes <= MAX_QUEUED_BYTES / 2) {
 			this.wasFull = false;
 			this.scheduler.execute(() -> this.inboxes.values().forEach(Inbox::onRoom));
 		}

@@ -62,7 +62,7 @@ enum CloseReason {
 	 * The time within which a failed connection counts as refused by the other host. If
 	 * connecting fails later, the kernel of this host gave up waiting for an answer.
 	 */
-	private static final long REFUSAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+	private static final long MAX_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	final @Nullable DropReason drop;
 
@@ -82,7 +82,7 @@ enum CloseReason {
 			return NO_SOCKET;
 		}
 		boolean isRefused = cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)
-				&& tookNanos < REFUSAL_NANOS_MAX;
+				&& tookNanos < MAX_REFUSAL_NANOS;
 		return isRefused ? REFUSED : NOT_CONNECTED;
 	}
 

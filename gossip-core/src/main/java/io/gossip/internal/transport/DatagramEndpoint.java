@@ -31,7 +31,7 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 	 * The maximum size of a received datagram in bytes. Larger ones are dropped. The
 	 * settings allow no peer to send them.
 	 */
-	static final int DATAGRAM_BYTES_MAX = 8192;
+	static final int MAX_DATAGRAM_BYTES = 8192;
 
 	private static final int RECEIVE_BUFFER_BYTES = 10_240;
 
@@ -47,9 +47,9 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 
 	private static final int QUEUE_BYTES_HIGH = 1 << 18;
 
-	private static final int QUEUE_BYTES_NEWS_MAX = 1 << 19;
+	private static final int MAX_NEWS_QUEUE_BYTES = 1 << 19;
 
-	private static final int QUEUE_BYTES_MAX = 1 << 20;
+	private static final int MAX_QUEUE_BYTES = 1 << 20;
 
 	private final NioDatagramChannel channel;
 
@@ -102,8 +102,8 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 		}
 		long excessBytes = this.channel.bytesBeforeWritable();
 		return switch (trafficClass) {
-			case PROBE -> excessBytes < QUEUE_BYTES_MAX;
-			case RUMOR -> excessBytes < QUEUE_BYTES_NEWS_MAX;
+			case PROBE -> excessBytes < MAX_QUEUE_BYTES;
+			case RUMOR -> excessBytes < MAX_NEWS_QUEUE_BYTES;
 			case BULK -> false;
 		};
 	}
@@ -125,7 +125,7 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 		try {
 			ByteBuf content = packet.content();
 			int length = content.readableBytes();
-			if (length > DATAGRAM_BYTES_MAX) {
+			if (length > MAX_DATAGRAM_BYTES) {
 				this.inbound.onDropped(DropReason.OVERSIZE);
 				return;
 			}

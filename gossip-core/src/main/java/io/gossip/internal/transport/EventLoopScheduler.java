@@ -242,11 +242,11 @@ public final class EventLoopScheduler implements Scheduler {
 		 * How long tasks may keep the loop from its sockets and timers. With the default
 		 * of a second, a busy publisher would answer probes too late.
 		 */
-		private static final long TASK_MILLIS_MAX = 5;
+		private static final long MAX_TASK_MILLIS = 5;
 
 		static EventLoop selectorLoop(ThreadFactory thread) {
 			return new SingleThreadIoEventLoop(null, thread, NioIoHandler.newFactory(), Integer.MAX_VALUE,
-					RejectedExecutionHandlers.reject(), TASK_MILLIS_MAX);
+					RejectedExecutionHandlers.reject(), MAX_TASK_MILLIS);
 		}
 
 	}

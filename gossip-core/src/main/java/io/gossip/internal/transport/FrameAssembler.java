@@ -17,7 +17,7 @@ final class FrameAssembler {
 
 	private static final byte[] EMPTY = {};
 
-	private static final int GROWTH_MIN = 512;
+	private static final int MIN_GROWTH = 512;
 
 	private final int maxFrameSize;
 
@@ -93,7 +93,7 @@ final class FrameAssembler {
 
 	private void reserve(int bytes) {
 		if (this.partial.length < bytes) {
-			int doubled = Math.max(GROWTH_MIN, this.partial.length * 2);
+			int doubled = Math.max(MIN_GROWTH, this.partial.length * 2);
 			this.partial = Arrays.copyOf(this.partial, Math.min(this.maxFrameSize, Math.max(bytes, doubled)));
 		}
 	}

@@ -45,7 +45,7 @@ final class HostAddresses {
 	private static final List<Address> ELSEWHERE = List.of(Address.parse("198.51.100.1:9"),
 			Address.parse("[2001:db8:ffff::1]:9"));
 
-	private static final int ROUTES_MAX = 8;
+	private static final int MAX_ROUTES = 8;
 
 	private final @Nullable String setting;
 
@@ -137,7 +137,7 @@ final class HostAddresses {
 	 */
 	private static List<InetAddress> sourcesOfRoutes(List<Address> targets) throws IOException {
 		List<InetAddress> sources = new ArrayList<>();
-		for (Address target : targets.subList(0, Math.min(targets.size(), ROUTES_MAX))) {
+		for (Address target : targets.subList(0, Math.min(targets.size(), MAX_ROUTES))) {
 			DatagramChannel socket = DatagramChannel.open();
 			try (socket) {
 				InetAddress source = socket.connect(SocketAddresses.of(target)).socket().getLocalAddress();

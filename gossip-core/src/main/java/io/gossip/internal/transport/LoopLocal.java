@@ -12,7 +12,7 @@ import io.netty.util.concurrent.FastThreadLocal;
  */
 public final class LoopLocal {
 
-	private static final int MEMBERS_MAX = 1 << 14;
+	private static final int MAX_MEMBERS = 1 << 14;
 
 	private static final FastThreadLocal<LoopLocal> CURRENT = new FastThreadLocal<>() {
 
@@ -25,7 +25,7 @@ public final class LoopLocal {
 
 	private final SocketAddresses addresses = new SocketAddresses();
 
-	private final MemberInterner interner = new MemberInterner(MEMBERS_MAX);
+	private final MemberInterner interner = new MemberInterner(MAX_MEMBERS);
 
 	private PacketScratch packetScratch = new PacketScratch(0);
 

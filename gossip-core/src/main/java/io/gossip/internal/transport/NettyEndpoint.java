@@ -180,8 +180,8 @@ final class NettyEndpoint implements Transport.Endpoint {
 	}
 
 	@Override
-	public PacketScratch scratch(int frameBytesMax) {
-		return LoopLocal.current().packetScratch(frameBytesMax);
+	public PacketScratch scratch(int maxFrameBytes) {
+		return LoopLocal.current().packetScratch(maxFrameBytes);
 	}
 
 	/** What exists once the endpoint has been opened on the event loop. */

@@ -60,25 +60,25 @@ public final class TcpEndpoint {
 	/**
 	 * The maximum number of bytes that wait on all connections. Further frames are lost.
 	 */
-	static final int UNSENT_BYTES_MAX = 1 << 25;
+	static final int MAX_UNSENT_BYTES = 1 << 25;
 
 	/**
 	 * The maximum number of bytes that wait on one connection. Further frames are lost.
 	 */
-	static final int UNSENT_BYTES_PER_CONNECTION_MAX = 1 << 21;
+	static final int MAX_UNSENT_BYTES_PER_CONNECTION = 1 << 21;
 
 	/**
 	 * If more bytes than this wait on a connection, it takes no further direct message,
 	 * so that the protocol always has room (see
-	 * {@link #UNSENT_BYTES_PER_CONNECTION_MAX}).
+	 * {@link #MAX_UNSENT_BYTES_PER_CONNECTION}).
 	 */
-	static final int UNSENT_MESSAGE_BYTES_MAX = UNSENT_BYTES_PER_CONNECTION_MAX / 4;
+	static final int MAX_UNSENT_MESSAGE_BYTES = MAX_UNSENT_BYTES_PER_CONNECTION / 4;
 
 	/** Direct messages are flushed together until this many bytes wait. */
 	private static final int BATCH_BYTES = 32 * 1024;
 
 	/** The maximum number of connections whose peers have not sent a whole frame yet. */
-	static final int STRANGERS_MAX = 64;
+	static final int MAX_STRANGERS = 64;
 
 	/** The idle time after which a connection may be closed to make room for another. */
 	private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -90,7 +90,7 @@ public final class TcpEndpoint {
 	private static final long ANSWERED_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
 	/** The longest time until a sweep acknowledges a frame. */
-	private static final long SWEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long MAX_SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
 	 * For how many sweeps a connection is still read after the bundle has been replaced.
@@ -152,9 +152,9 @@ public final class TcpEndpoint {
 		this.inbound = inbound;
 		this.security = security;
 		this.idleTimeoutNanos = transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
-		this.sweepNanos = Math.min(this.idleTimeoutNanos / 4, SWEEP_NANOS_MAX);
+		this.sweepNanos = Math.min(this.idleTimeoutNanos / 4, MAX_SWEEP_NANOS);
 		// An answer may take as long as opening a connection, and the peer may be paused.
-		this.ackTimeoutNanos = SWEEP_NANOS_MAX + transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
+		this.ackTimeoutNanos = MAX_SWEEP_NANOS + transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
 				+ Math.min(transport.get(Settings.TOLERATED_PAUSE).toNanos(), this.idleTimeoutNanos);
 		this.connector = new Bootstrap().group(loop)
 			.channelFactory(sockets)
@@ -211,7 +211,7 @@ public final class TcpEndpoint {
 			ClosedQuietly.close(channel);
 			return;
 		}
-		if (this.strangers.size() >= STRANGERS_MAX) {
+		if (this.strangers.size() >= MAX_STRANGERS) {
 			dismissStranger();
 		}
 		TcpConnection connection = add(remote, true);
@@ -254,15 +254,15 @@ public final class TcpEndpoint {
 			connection = connect(to);
 		}
 		int bytes = FrameAssembler.LENGTH_BYTES + length;
-		if (result != null && connection.unsentBytes() > UNSENT_MESSAGE_BYTES_MAX) {
+		if (result != null && connection.unsentBytes() > MAX_UNSENT_MESSAGE_BYTES) {
 			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
 			result.completeExceptionally(
 					new GossipException.LimitReached("send queue", "The message was not sent, because too"
 							+ " much data waits for its receiver. Wait for earlier messages before you send more"));
 			return;
 		}
-		if (connection.unsentBytes() + bytes > UNSENT_BYTES_PER_CONNECTION_MAX
-				|| this.unsentBytes + bytes > UNSENT_BYTES_MAX) {
+		if (connection.unsentBytes() + bytes > MAX_UNSENT_BYTES_PER_CONNECTION
+				|| this.unsentBytes + bytes > MAX_UNSENT_BYTES) {
 			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
 			this.inbound.onUnreachable(to, UnreachableReason.OVERLOAD);
 			SendErrors.lose(result, "too many bytes wait on the connections of this node");
@@ -349,7 +349,7 @@ public final class TcpEndpoint {
 	}
 
 	private TcpConnection add(Address remote, boolean isInbound) {
-		TcpConnection connection = new TcpConnection(this, this.security, remote, isInbound, frameBytesMax());
+		TcpConnection connection = new TcpConnection(this, this.security, remote, isInbound, maxFrameBytes());
 		this.connections.put(remote, connection);
 		sweepSoon();
 		return connection;
@@ -411,10 +411,10 @@ public final class TcpEndpoint {
 	}
 
 	byte[] receiveScratch() {
-		return this.local.receiveScratch(frameBytesMax());
+		return this.local.receiveScratch(maxFrameBytes());
 	}
 
-	private int frameBytesMax() {
+	private int maxFrameBytes() {
 		return this.transport.get(AdvancedSettings.MAX_FRAME_SIZE) + this.security.overheadBytes();
 	}
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsConnections {
 
 	/** Beyond this many waiting handshake steps, those of the busiest host time out. */
-	private static final int HANDSHAKES_MAX = 1024;
+	private static final int MAX_HANDSHAKES = 1024;
 
 	/** The record of the fatal alert "unexpected_message" (RFC 8446, section 6). */
 	private static final byte[] UNEXPECTED_MESSAGE = { 21, 3, 3, 0, 2, 2, 10 };
@@ -66,7 +66,7 @@ final class TlsConnections {
 			Supplier<Set<String>> revoked, RejectedPeers rejected) {
 		this.certificate = certificate;
 		this.cluster = cluster;
-		this.executor = new FairExecutor<>(executor, HANDSHAKES_MAX);
+		this.executor = new FairExecutor<>(executor, MAX_HANDSHAKES);
 		this.revoked = revoked;
 		this.rejected = rejected;
 	}

@@ -203,11 +203,11 @@ public final class NodeValues implements ClusterValues, RunListener {
 		int valueBytes = (value != null) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
 		if (!Values.isKey(key)) {
 			throw new IllegalArgumentException("The key '" + printable(key) + "' has " + keyBytes
-					+ " bytes of UTF-8, but must have 1 to " + WireLimits.VALUE_KEY_BYTES_MAX + ", " + Names.RULE);
+					+ " bytes of UTF-8, but must have 1 to " + WireLimits.MAX_VALUE_KEY_BYTES + ", " + Names.RULE);
 		}
-		if (valueBytes > WireLimits.VALUE_BYTES_MAX - keyBytes) {
+		if (valueBytes > WireLimits.MAX_VALUE_BYTES - keyBytes) {
 			throw new IllegalArgumentException("The value of '" + key + "' has " + valueBytes
-					+ " bytes, but key and value" + " together must not exceed " + WireLimits.VALUE_BYTES_MAX
+					+ " bytes, but key and value" + " together must not exceed " + WireLimits.MAX_VALUE_BYTES
 					+ ". Store a reference instead");
 		}
 		return NodeCalls.Call.of(() -> this.node.putValue(key, value));

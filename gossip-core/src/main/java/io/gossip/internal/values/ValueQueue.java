@@ -15,7 +15,7 @@ import io.gossip.internal.events.ListenerQueue;
 final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
 
 	/** The number of waiting changes from which on they are merged. */
-	static final int QUEUED_MAX = 1000;
+	static final int MAX_QUEUED = 1000;
 
 	ValueQueue(Callbacks callbacks) {
 		super(callbacks, "cluster values");
@@ -24,7 +24,7 @@ final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
 	@Override
 	protected boolean add(ArrayDeque<ClusterValueChanged> waiting, ClusterValueChanged change) {
 		String oldValue = change.oldValue();
-		if (waiting.size() >= QUEUED_MAX) {
+		if (waiting.size() >= MAX_QUEUED) {
 			boolean isMerged = false;
 			for (Iterator<ClusterValueChanged> all = waiting.iterator(); all.hasNext();) {
 				ClusterValueChanged earlier = all.next();

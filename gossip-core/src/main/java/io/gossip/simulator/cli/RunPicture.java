@@ -35,7 +35,7 @@ final class RunPicture {
 			seconds = seconds.subList(Math.min(run.views().startSecond(), seconds.size()), seconds.size());
 		}
 		Scene scene = new Scene(report.answer(), options.cluster() + ", " + options.network(), options.command(), strip,
-				curve, seconds, options.startsWarm() ? LoadFigures.BYTES_IN_ONE_SECOND_MAX : 0, report.goals());
+				curve, seconds, options.startsWarm() ? LoadFigures.MAX_BYTES_IN_ONE_SECOND : 0, report.goals());
 		Files.writeString(file, Picture.of(scene));
 	}
 

@@ -45,7 +45,7 @@ public final class SimulateCommand {
 	/** The script that starts the command line, relative to the root of a clone. */
 	private static final String SCRIPT = "gossip-core/simulate";
 
-	private static final int NODES_MAX = 100_000;
+	private static final int MAX_NODES = 100_000;
 
 	private final CommandSpec spec = CommandSpec.create().name(SCRIPT);
 
@@ -56,14 +56,14 @@ public final class SimulateCommand {
 		.description("One of " + Scenarios.names() + ". Some scenarios have other defaults than those below.")
 		.build();
 
-	private final OptionSpec nodes = option("--nodes=N", number(1, NODES_MAX), "100", "The size of the cluster.");
+	private final OptionSpec nodes = option("--nodes=N", number(1, MAX_NODES), "100", "The size of the cluster.");
 
 	private final OptionSpec zones = option("--zones=N", number(1, 64), "1", "The number of zones.");
 
 	private final OptionSpec seeds = option("--seed-nodes=N", number(1, 1000), "3",
 			"The number of nodes through which the others join.");
 
-	private final OptionSpec metadata = option("--metadata=BYTES", number(0, WireLimits.METADATA_BYTES_MAX), "0",
+	private final OptionSpec metadata = option("--metadata=BYTES", number(0, WireLimits.MAX_METADATA_BYTES), "0",
 			"The size of each node's metadata.");
 
 	private final OptionSpec seed = option("--seed=N", Converters::seed, "1",
@@ -95,7 +95,7 @@ public final class SimulateCommand {
 	private final OptionSpec config = option("--config=FILE", String::valueOf, null,
 			"A properties file with settings.");
 
-	private final OptionSpec anomalies = option("--anomalies=N", number(1, NODES_MAX), null,
+	private final OptionSpec anomalies = option("--anomalies=N", number(1, MAX_NODES), null,
 			"In flap and anomalies, the number of members that are blocked repeatedly.");
 
 	private final OptionSpec blocked = option("--blocked=TIME", duration(1), null, "How long they are blocked.");
@@ -204,9 +204,9 @@ public final class SimulateCommand {
 					"option --zones is " + zoneCount + ": it must not exceed --nodes, which is " + nodeCount);
 		}
 		boolean encryptsDatagrams = "real".equals(this.encrypt.getValue());
-		if (encryptsDatagrams && nodeCount > NetworkEncryption.NODES_MAX) {
+		if (encryptsDatagrams && nodeCount > NetworkEncryption.MAX_NODES) {
 			throw new IllegalArgumentException("option --encrypt is 'real': --nodes must not exceed "
-					+ NetworkEncryption.NODES_MAX + ", but is " + nodeCount + "; use --encrypt size for more");
+					+ NetworkEncryption.MAX_NODES + ", but is " + nodeCount + "; use --encrypt size for more");
 		}
 		Duration within = this.latency.getValue();
 		Duration between = (this.zoneLatency.getValue() != null) ? this.zoneLatency.getValue() : within.multipliedBy(4);

@@ -26,7 +26,7 @@ final class TextReport {
 
 	private static final int COLUMN_WIDTH = 11;
 
-	private static final int WIDTH_MAX = 116;
+	private static final int MAX_WIDTH = 116;
 
 	/** Figures that are part of the heading, so the tables omit them. */
 	private static final List<String> OF_THE_HEADING = List.of("scenario", "nodes", "zones", "seed", "virtualSeconds",
@@ -148,7 +148,7 @@ final class TextReport {
 		String indent = " ".repeat(12);
 		StringBuilder line = new StringBuilder("  ").append(name).append(" ".repeat(10 - name.length()));
 		for (String word : value.split(" ", -1)) {
-			if (line.length() + word.length() > WIDTH_MAX && line.length() > indent.length()) {
+			if (line.length() + word.length() > MAX_WIDTH && line.length() > indent.length()) {
 				this.text.append(line.toString().stripTrailing()).append('\n');
 				line.setLength(0);
 				line.append(indent);

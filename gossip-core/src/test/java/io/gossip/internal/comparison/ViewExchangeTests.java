@@ -101,7 +101,7 @@ class ViewExchangeTests {
 	@Test
 	void onlySixteenQuestionsWaitUntilTheyTimeOutOrTheNodeStops() {
 		ViewExchange exchange = unheard();
-		for (int i = 0; i < ViewExchange.QUESTIONS_MAX; i++) {
+		for (int i = 0; i < ViewExchange.MAX_QUESTIONS; i++) {
 			assertThat(ask(exchange)).isNotDone();
 		}
 		assertThatExceptionOfType(GossipException.LimitReached.class).isThrownBy(() -> ask(exchange));

@@ -36,11 +36,11 @@ class ViewLeavesTests {
 		return member(id, MemberState.ALIVE, 1, 1);
 	}
 
-	private static ViewComparison compare(ClusterView here, ClusterView there, int bytesMax) throws IOException {
+	private static ViewComparison compare(ClusterView here, ClusterView there, int maxBytes) throws IOException {
 		ByteBuffer question = ByteBuffer.allocate(ViewLeaves.HASHES_BYTES);
 		ViewLeaves.putHashes(here, question);
 		question.flip();
-		return ViewLeaves.compare(here, "peer", ByteBuffer.wrap(ViewLeaves.differing(there, question, bytesMax)));
+		return ViewLeaves.compare(here, "peer", ByteBuffer.wrap(ViewLeaves.differing(there, question, maxBytes)));
 	}
 
 	@Test
@@ -71,10 +71,10 @@ class ViewLeavesTests {
 		ClusterView here = ClusterView.of(alive(1));
 		ClusterView there = ClusterView
 			.of(IntStream.range(1, 3000).mapToObj(ViewLeavesTests::alive).toArray(MemberStatus[]::new));
-		for (int bytesMax : new int[] { 10_000, 10_000_000 }) {
-			assertThat(ViewLeaves.differing(there, ByteBuffer.allocate(ViewLeaves.HASHES_BYTES), bytesMax))
-				.hasSizeLessThanOrEqualTo(bytesMax);
-			ViewComparison comparison = compare(here, there, bytesMax);
+		for (int maxBytes : new int[] { 10_000, 10_000_000 }) {
+			assertThat(ViewLeaves.differing(there, ByteBuffer.allocate(ViewLeaves.HASHES_BYTES), maxBytes))
+				.hasSizeLessThanOrEqualTo(maxBytes);
+			ViewComparison comparison = compare(here, there, maxBytes);
 			assertThat(comparison.isComplete()).isFalse();
 			assertThat(comparison.differences()).hasSize(100);
 		}

@@ -24,8 +24,8 @@ class DatagramEncryptionTests {
 		return new DatagramEncryptor(List.of(keys), new SplittableRandom(seed));
 	}
 
-	private static DatagramDecryptor decryptor(int sessionsMax, ClusterKey... keys) {
-		return new DatagramDecryptor(List.of(keys), sessionsMax);
+	private static DatagramDecryptor decryptor(int maxSessions, ClusterKey... keys) {
+		return new DatagramDecryptor(List.of(keys), maxSessions);
 	}
 
 	/** Encrypts the next datagram under the first key. */
@@ -130,7 +130,7 @@ class DatagramEncryptionTests {
 	@Test
 	void afterTheHighestNumberANewSessionBegins() {
 		DatagramEncryptor encryptor = new DatagramEncryptor(List.of(Keys.FIRST), new SplittableRandom(1),
-				DatagramEncryptor.COUNTER_MAX - 1);
+				DatagramEncryptor.MAX_COUNTER - 1);
 		DatagramDecryptor decryptor = decryptor(10, Keys.FIRST);
 		assertThat(decrypt(decryptor, next(encryptor))).isEqualTo(DecryptResult.DECRYPTED);
 		assertThat(decryptor.sessions()).isEqualTo(1);

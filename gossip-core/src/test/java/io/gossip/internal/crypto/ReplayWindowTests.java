@@ -35,10 +35,10 @@ class ReplayWindowTests {
 	@Test
 	void theWindowWorksUpToTheHighestNumberOfADatagram() {
 		ReplayWindow window = new ReplayWindow();
-		window.mark(DatagramEncryptor.COUNTER_MAX);
-		assertThat(window.isFresh(DatagramEncryptor.COUNTER_MAX)).isFalse();
-		assertThat(window.isFresh(DatagramEncryptor.COUNTER_MAX - ReplayWindow.COUNTERS)).isTrue();
-		assertThat(window.isFresh(DatagramEncryptor.COUNTER_MAX - ReplayWindow.COUNTERS - 1)).isFalse();
+		window.mark(DatagramEncryptor.MAX_COUNTER);
+		assertThat(window.isFresh(DatagramEncryptor.MAX_COUNTER)).isFalse();
+		assertThat(window.isFresh(DatagramEncryptor.MAX_COUNTER - ReplayWindow.COUNTERS)).isTrue();
+		assertThat(window.isFresh(DatagramEncryptor.MAX_COUNTER - ReplayWindow.COUNTERS - 1)).isFalse();
 		assertThat(window.isFresh(1)).isFalse();
 	}
 

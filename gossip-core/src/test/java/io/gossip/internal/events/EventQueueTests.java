@@ -21,13 +21,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class EventQueueTests {
 
-	private static final int QUEUE_MAX = 16;
+	private static final int MAX_QUEUE = 16;
 
 	private final VirtualTime time = new VirtualTime();
 
 	private final Callbacks callbacks = new Callbacks(this.time.newScheduler(), new Warnings(() -> 0, () -> "node"));
 
-	private final EventQueue queue = new EventQueue(this.callbacks, QUEUE_MAX);
+	private final EventQueue queue = new EventQueue(this.callbacks, MAX_QUEUE);
 
 	private final List<ClusterEvent> seen = new ArrayList<>();
 
@@ -35,7 +35,7 @@ class EventQueueTests {
 	void eventsAreDeliveredInOrderByOneTaskThatStartsWithTheFirstEvent() {
 		this.queue.subscribe(this.seen::add);
 		assertThat(this.time.pending()).isZero();
-		List<ClusterEvent> sent = IntStream.rangeClosed(1, QUEUE_MAX).mapToObj(Events::joined).toList();
+		List<ClusterEvent> sent = IntStream.rangeClosed(1, MAX_QUEUE).mapToObj(Events::joined).toList();
 		sent.forEach(this.queue::publish);
 		assertThat(this.time.pending()).isOne();
 		this.time.runDue();
@@ -64,7 +64,7 @@ class EventQueueTests {
 		this.time.runDue();
 		for (int i = 0; i < 1000; i++) {
 			List.of(failed(1), joined(1)).forEach(this.queue::publish);
-			assertThat(this.queue.queued()).isLessThanOrEqualTo(QUEUE_MAX + 1);
+			assertThat(this.queue.queued()).isLessThanOrEqualTo(MAX_QUEUE + 1);
 		}
 		this.queue.publish(left(1));
 		this.time.runDue();
@@ -75,9 +75,9 @@ class EventQueueTests {
 	@Test
 	void oneEventPerMemberIsKeptEvenAboveTheLimit() {
 		this.queue.subscribe(this.seen::add);
-		IntStream.rangeClosed(1, 10 * QUEUE_MAX).mapToObj(Events::joined).forEach(this.queue::publish);
+		IntStream.rangeClosed(1, 10 * MAX_QUEUE).mapToObj(Events::joined).forEach(this.queue::publish);
 		this.time.runDue();
-		assertThat(this.seen).hasSize(10 * QUEUE_MAX);
+		assertThat(this.seen).hasSize(10 * MAX_QUEUE);
 		assertThat(this.queue.coalesced()).isZero();
 	}
 
@@ -105,7 +105,7 @@ class EventQueueTests {
 
 	@Test
 	void theEventsThatTheLogHoldsBackAreLoggedWhenTheNodeIsClosed() {
-		ClusterEvents events = new ClusterEvents(this.callbacks, QUEUE_MAX,
+		ClusterEvents events = new ClusterEvents(this.callbacks, MAX_QUEUE,
 				new MembershipLog(ClusterView::of, () -> Events.member(9)));
 		List.of(failed(1), failed(2)).forEach(events::onEvent);
 		try (CapturedLog log = new CapturedLog()) {

@@ -50,7 +50,7 @@ class ForgedReportsTests {
 	private final List<Node> runs = new ArrayList<>();
 
 	private static JobRecord record(String job, String runner) {
-		return JobRecord.declared(job, Fleet.EPOCH, runner, JobRecord.TIME_MAX);
+		return JobRecord.declared(job, Fleet.EPOCH, runner, JobRecord.MAX_TIME);
 	}
 
 	private static OwnershipReport copy(String service, List<JobRecord> records) {

@@ -302,15 +302,15 @@ class NodeRuntimeTests {
 
 	@Test
 	void eventsAboveTheQueueLimitAreMergedAndCounted() {
-		int eventsMax = 17;
-		GossipNode limited = this.hosts.started(named("limited").set(AdvancedSettings.MAX_QUEUED_EVENTS, eventsMax),
+		int maxEvents = 17;
+		GossipNode limited = this.hosts.started(named("limited").set(AdvancedSettings.MAX_QUEUED_EVENTS, maxEvents),
 				null);
 		GossipNode changing = this.hosts.node(named("changing"), through(limited));
 		List<MemberEvent> events = new ArrayList<>();
 		List<NodeStatus> statuses = new ArrayList<>();
 		limited.cluster().subscribe(MemberEvent.class, (event) -> {
 			events.add(event);
-			for (int change = 1; events.size() == 1 && change <= eventsMax + 1; change++) {
+			for (int change = 1; events.size() == 1 && change <= maxEvents + 1; change++) {
 				this.hosts.run(Duration.ofSeconds(1));
 				changing.cluster().putMetadata("change", "" + change);
 				this.hosts.run(Duration.ofSeconds(1));
@@ -324,8 +324,8 @@ class NodeRuntimeTests {
 			assertThat(log.linesWith("has been running for")).hasSize(1);
 		}
 		assertThat(statuses).extracting((status) -> status.eventsQueued() + " queued, " + status.eventsCoalesced())
-			.endsWith(eventsMax + " queued, 0", "2 queued, " + (eventsMax - 1));
-		assertThat(events.get(2).member().metadata()).containsEntry("change", "" + (eventsMax + 1));
+			.endsWith(maxEvents + " queued, 0", "2 queued, " + (maxEvents - 1));
+		assertThat(events.get(2).member().metadata()).containsEntry("change", "" + (maxEvents + 1));
 	}
 
 }

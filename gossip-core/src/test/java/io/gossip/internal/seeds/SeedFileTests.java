@@ -29,12 +29,12 @@ class SeedFileTests {
 	@Test
 	void aFileThatIsTooLargeIsRefusedAndNotTruncated() throws Exception {
 		String line = "a:1\n";
-		assertThat(SeedFile.read(file(line.repeat(SeedFile.LINES_MAX)))).hasSize(SeedFile.LINES_MAX);
-		Path long1001 = file(line.repeat(SeedFile.LINES_MAX + 1));
+		assertThat(SeedFile.read(file(line.repeat(SeedFile.MAX_LINES)))).hasSize(SeedFile.MAX_LINES);
+		Path long1001 = file(line.repeat(SeedFile.MAX_LINES + 1));
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> SeedFile.read(long1001))
 			.withMessageContaining("more than 1000 lines");
-		assertThat(SeedFile.read(file("#".repeat(SeedFile.BYTES_MAX)))).isEmpty();
-		Path large = file("#".repeat(SeedFile.BYTES_MAX + 1));
+		assertThat(SeedFile.read(file("#".repeat(SeedFile.MAX_BYTES)))).isEmpty();
+		Path large = file("#".repeat(SeedFile.MAX_BYTES + 1));
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> SeedFile.read(large))
 			.withMessageContaining("more than 65536 bytes");
 	}

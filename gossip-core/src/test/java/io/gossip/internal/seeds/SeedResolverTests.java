@@ -104,7 +104,7 @@ class SeedResolverTests {
 	@Test
 	void looksUpOnlySomeHostsOfALargeService() {
 		Seeds seeds = resolver(() -> List.of("srv:_g._udp.crowd")).resolve();
-		assertThat(seeds.addresses()).hasSize(SeedResolver.SERVICE_HOSTS_MAX);
+		assertThat(seeds.addresses()).hasSize(SeedResolver.MAX_SERVICE_HOSTS);
 		assertThat(seeds.problems()).isEmpty();
 	}
 
@@ -143,8 +143,8 @@ class SeedResolverTests {
 					throw new UnknownHostException(host);
 				}, SeedResolverTests::services, () -> TestNodes.NO_OWN_ADDRESSES);
 		Seeds seeds = resolver.resolve();
-		assertThat(asked).hasSize(SeedAnswer.LOOKUPS_MAX);
-		assertThat(seeds.problems()).hasSize(SeedAnswer.PROBLEMS_MAX + 1).endsWith("and 249 more");
+		assertThat(asked).hasSize(SeedAnswer.MAX_LOOKUPS);
+		assertThat(seeds.problems()).hasSize(SeedAnswer.MAX_PROBLEMS + 1).endsWith("and 249 more");
 	}
 
 	@Test

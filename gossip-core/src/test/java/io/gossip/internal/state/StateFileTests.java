@@ -107,7 +107,7 @@ class StateFileTests {
 	@Test
 	void linesThatALaterVersionHasAddedAreIgnored() throws Exception {
 		StateFile file = file("c", "n");
-		new ChecksummedFile(file.path(), StateFile.BYTES_MAX)
+		new ChecksummedFile(file.path(), StateFile.MAX_BYTES)
 			.write("gossip node state 1\ncluster=c\nname=n\nincarnation=7\ncontent-version=9\nnovelty=1\n");
 		assertThat(file.read()).isEqualTo(new Versions(7, 9));
 	}

@@ -270,10 +270,10 @@ class CertificateAccessIT {
 		InetAddress other = InetAddress.getByName("127.0.0.2");
 		List<Socket> flood = new ArrayList<>();
 		try (Intruder newcomer = Intruder.withCertificate(first, this.authority.issue("newcomer"))) {
-			for (int i = 0; i < 2 * TcpEndpoint.STRANGERS_MAX; i++) {
+			for (int i = 0; i < 2 * TcpEndpoint.MAX_STRANGERS; i++) {
 				flood.add(new Socket(LOOPBACK, port, other, 0));
 			}
-			eventually("the flood is cut", () -> dropsOf(first, "connections-limit") >= TcpEndpoint.STRANGERS_MAX);
+			eventually("the flood is cut", () -> dropsOf(first, "connections-limit") >= TcpEndpoint.MAX_STRANGERS);
 			assertThat(newcomer.isAnswered(ping("newcomer"))).isTrue();
 		}
 		finally {

@@ -269,7 +269,7 @@ class EndpointIT {
 			for (int i = 0; i < 4000 && node.inbound.drops.isEmpty(); i++) {
 				sendFrame(node, to, new byte[8192]);
 				assertThat(onLoop(node.connections::unsentBytes))
-					.isLessThanOrEqualTo(TcpEndpoint.UNSENT_BYTES_PER_CONNECTION_MAX);
+					.isLessThanOrEqualTo(TcpEndpoint.MAX_UNSENT_BYTES_PER_CONNECTION);
 			}
 			assertThat(node.inbound.drops).containsOnly(DropReason.SEND_QUEUE_FULL);
 			assertThat(node.inbound.unreachable).containsOnly(to + " OVERLOAD");
@@ -369,8 +369,8 @@ class EndpointIT {
 	@Test
 	void theUnsentBytesOfAllConnectionsTogetherAreLimited() throws Exception {
 		Node node = node();
-		int perConnection = TcpEndpoint.UNSENT_BYTES_PER_CONNECTION_MAX / 4;
-		int connections = TcpEndpoint.UNSENT_BYTES_MAX / TcpEndpoint.UNSENT_BYTES_PER_CONNECTION_MAX;
+		int perConnection = TcpEndpoint.MAX_UNSENT_BYTES_PER_CONNECTION / 4;
+		int connections = TcpEndpoint.MAX_UNSENT_BYTES / TcpEndpoint.MAX_UNSENT_BYTES_PER_CONNECTION;
 		// In one task of the event loop, so that no connection is connected in between.
 		onLoop(() -> {
 			byte[] frame = new byte[perConnection - FrameAssembler.LENGTH_BYTES];
@@ -378,7 +378,7 @@ class EndpointIT {
 				node.connections.send(Address.ofIpv4(0x7F000002 + i / 4, 1), frame, 0, frame.length, null);
 			}
 			assertThat(node.inbound.drops).isEmpty();
-			assertThat(node.connections.unsentBytes()).isEqualTo(TcpEndpoint.UNSENT_BYTES_MAX);
+			assertThat(node.connections.unsentBytes()).isEqualTo(TcpEndpoint.MAX_UNSENT_BYTES);
 			node.connections.send(Address.ofIpv4(0x7F000002 + connections, 1), frame, 0, 1, null);
 			assertThat(node.inbound.drops).containsExactly(DropReason.SEND_QUEUE_FULL);
 			return true;

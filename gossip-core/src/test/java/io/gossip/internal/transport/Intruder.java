@@ -112,7 +112,7 @@ final class Intruder implements AutoCloseable {
 	/** Returns a member on loopback that claims the longest tolerated pause. */
 	static Member member(String cluster, String name, int port, Map<String, String> metadata) {
 		return new MemberRecord(NodeId.ofName(cluster, name), START_ID, name, Address.ofIpv4(0x7F000001, port),
-				Zone.NONE, new TreeMap<>(metadata), 1, 1, 1, WireLimits.TOLERATED_PAUSE_MILLIS_MAX, List.of(),
+				Zone.NONE, new TreeMap<>(metadata), 1, 1, 1, WireLimits.MAX_TOLERATED_PAUSE_MILLIS, List.of(),
 				MemberRecord.NO_KEY);
 	}
 

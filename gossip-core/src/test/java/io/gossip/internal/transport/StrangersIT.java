@@ -51,11 +51,11 @@ class StrangersIT {
 		for (int i = 0; i < connections; i++) {
 			this.sockets.add(new Socket(InetAddress.getLoopbackAddress(), first.diagnostics().boundPort()));
 			// Stays within the backlog of the socket, which macOS limits to 128.
-			int due = i - TcpEndpoint.STRANGERS_MAX - 32;
+			int due = i - TcpEndpoint.MAX_STRANGERS - 32;
 			eventually("the node keeps up", () -> dropsOf(first, "connections-limit") >= due);
 		}
 		eventually("the oldest strangers are closed",
-				() -> dropsOf(first, "connections-limit") == connections - TcpEndpoint.STRANGERS_MAX);
+				() -> dropsOf(first, "connections-limit") == connections - TcpEndpoint.MAX_STRANGERS);
 		GossipNode second = this.nodes.node(CLUSTER, "second", first);
 		second.start();
 		assertThat(second.awaitJoined(Eventually.LIMIT)).isTrue();

@@ -36,7 +36,7 @@ class ValueQueueTests {
 		for (int i = 0; i < 5000; i++) {
 			change("a", "" + i, "" + (i + 1));
 			change("b", "" + i, "x" + i);
-			assertThat(this.queue.queued()).isLessThanOrEqualTo(ValueQueue.QUEUED_MAX + 1);
+			assertThat(this.queue.queued()).isLessThanOrEqualTo(ValueQueue.MAX_QUEUED + 1);
 		}
 		this.time.runDue();
 		assertThat(this.heard).isEqualTo(Map.of("a", "5000", "b", "x4999"));

@@ -51,7 +51,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 	private static final long LISTENERS_SECONDS = 2;
 
 	/** With more events than this before the refresh, their source must wait. */
-	private static final int HELD_MAX = 10_000;
+	private static final int MAX_HELD = 10_000;
 
 	private final GossipNode node;
 
@@ -234,7 +234,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 		@Override
 		public void accept(Object event) {
 			synchronized (this.held) {
-				if (GossipEventPublisher.this.refreshed.getCount() > 0 && this.held.size() < HELD_MAX) {
+				if (GossipEventPublisher.this.refreshed.getCount() > 0 && this.held.size() < MAX_HELD) {
 					this.held.add(event);
 					return;
 				}

@@ -45,7 +45,7 @@ final class UnknownProperties {
 	 * A property is suggested only if it differs from the unknown one in at most this
 	 * many letters.
 	 */
-	private static final int DISTANCE_MAX = 4;
+	private static final int MAX_DISTANCE = 4;
 
 	/**
 	 * What other membership libraries call a setting, as a pattern for the end of a name
@@ -106,16 +106,16 @@ final class UnknownProperties {
 	private static String propertyWarning(ConfigurationProperty property, List<Known> known) {
 		String name = property.getName().toString();
 		Optional<String> meant = findSynonym(name, ".*")
-			.or(() -> findNearest(name, known, UnknownProperties::distance, DISTANCE_MAX));
+			.or(() -> findNearest(name, known, UnknownProperties::distance, MAX_DISTANCE));
 		return warning(property, meant.orElse(null));
 	}
 
 	/** Other programs own variables too, so one must closely resemble a property. */
 	private static @Nullable String variableWarning(ConfigurationProperty variable, List<Known> known) {
 		String name = variable.getName().toString();
-		int typosMax = Math.min(2, letters(name).length() / 3);
+		int maxTypos = Math.min(2, letters(name).length() / 3);
 		return findSynonym(name, "(gossip|advanced|cluster|discovery|failure|detection|node|security|transport)*")
-			.or(() -> findNearest(name, known, UnknownProperties::typos, typosMax))
+			.or(() -> findNearest(name, known, UnknownProperties::typos, maxTypos))
 			.map((meant) -> warning(variable, meant) + " Its environment variable is "
 					+ meant.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT) + ".")
 			.orElse(null);
@@ -152,14 +152,14 @@ final class UnknownProperties {
 	}
 
 	private static Optional<String> findNearest(String name, List<Known> known,
-			ToIntBiFunction<String, String> distance, int distanceMax) {
+			ToIntBiFunction<String, String> distance, int maxDistance) {
 		return known.stream()
 			.map((each) -> each.suggestionFor(name))
 			// Only the failed start, which explains the risk, names this setting.
 			.filter((candidate) -> !candidate.equals(ROOT + "." + Settings.ALLOW_UNENCRYPTED))
 			.min(Comparator.<String>comparingInt((candidate) -> distance.applyAsInt(name, candidate))
 				.thenComparingInt((candidate) -> edits(name, candidate)))
-			.filter((nearest) -> distance.applyAsInt(name, nearest) <= distanceMax);
+			.filter((nearest) -> distance.applyAsInt(name, nearest) <= maxDistance);
 	}
 
 	/**

@@ -34,7 +34,7 @@ public record CachesDescriptor(List<Shared> shared, List<String> unshared) {
 	public record Shared(String name, int instances, int listedBy, List<String> notListedBy, Map<String, Long> clears,
 			long keysSent, long keysReceived) {
 
-		private static final int NAMES_MAX = 10;
+		private static final int MAX_NAMES = 10;
 
 		static Shared of(CacheChannel channel, List<Member> instances) {
 			List<Member> without = instances.stream().filter((member) -> !channel.isListedBy(member)).toList();
@@ -43,7 +43,7 @@ public record CachesDescriptor(List<Shared> shared, List<String> unshared) {
 				clears.put(cause.tag(), channel.clears(cause));
 			}
 			return new Shared(channel.name(), instances.size(), instances.size() - without.size(),
-					without.stream().map(Member::name).sorted().limit(NAMES_MAX).toList(), clears, channel.keysSent(),
+					without.stream().map(Member::name).sorted().limit(MAX_NAMES).toList(), clears, channel.keysSent(),
 					channel.keysReceived());
 		}
 

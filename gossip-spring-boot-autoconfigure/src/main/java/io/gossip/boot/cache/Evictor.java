@@ -22,7 +22,7 @@ final class Evictor {
 
 	private static final Duration MAX_WAIT = Duration.ofMillis(10);
 
-	private static final int THREADS_MAX = 64;
+	private static final int MAX_THREADS = 64;
 
 	private final NodeServices services;
 
@@ -43,7 +43,7 @@ final class Evictor {
 		if (this.unfinished.merge(removal, 1, Integer::sum) == 1) {
 			Future<?> done = CompletableFuture.runAsync(() -> run(removal), this.services.newTaskQueue());
 			try {
-				this.services.await(done, (this.unfinished.size() < THREADS_MAX) ? MAX_WAIT : Duration.ofHours(1));
+				this.services.await(done, (this.unfinished.size() < MAX_THREADS) ? MAX_WAIT : Duration.ofHours(1));
 			}
 			catch (TimeoutException | ExecutionException | InterruptedException ex) {
 				// The removal goes on in the background.

@@ -38,9 +38,9 @@ record Invalidation(@Nullable ClearCause clear, List<ByteBuffer> keys) {
 		List<ByteBuffer> keys = new ArrayList<>();
 		while (in.hasRemaining()) {
 			int length = Short.toUnsignedInt(in.getShort());
-			if (length > KeyCodec.BYTES_MAX) {
+			if (length > KeyCodec.MAX_BYTES) {
 				throw new IllegalArgumentException(
-						"A cache key has " + length + " bytes, but the limit is " + KeyCodec.BYTES_MAX);
+						"A cache key has " + length + " bytes, but the limit is " + KeyCodec.MAX_BYTES);
 			}
 			byte[] key = new byte[length];
 			in.get(key);

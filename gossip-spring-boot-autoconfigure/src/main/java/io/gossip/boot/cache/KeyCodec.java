@@ -37,9 +37,9 @@ import org.springframework.util.ReflectionUtils;
  */
 final class KeyCodec {
 
-	static final int BYTES_MAX = 4096;
+	static final int MAX_BYTES = 4096;
 
-	private static final int DEPTH_MAX = 16;
+	private static final int MAX_DEPTH = 16;
 
 	/** The types that are sent as text. Each one's code is its index plus 16. */
 	private static final List<Scalar> SCALARS = List.of(new Scalar(String.class, (text) -> text),
@@ -113,7 +113,7 @@ final class KeyCodec {
 	}
 
 	private static List<?> partsOf(Object whole, int depth) {
-		if (depth >= DEPTH_MAX) {
+		if (depth >= MAX_DEPTH) {
 			throw new IllegalArgumentException("it is nested too deeply");
 		}
 		if (whole instanceof List<?> list) {
@@ -132,7 +132,7 @@ final class KeyCodec {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try {
 			write(new DataOutputStream(bytes), key, 0);
-			if (bytes.size() <= BYTES_MAX) {
+			if (bytes.size() <= MAX_BYTES) {
 				return ByteBuffer.wrap(bytes.toByteArray());
 			}
 		}
@@ -142,7 +142,7 @@ final class KeyCodec {
 		catch (InaccessibleObjectException | LinkageError ex) {
 			throw new IllegalArgumentException("reflection cannot read a " + key.getClass().getName(), ex);
 		}
-		throw new IllegalArgumentException("it has more than " + BYTES_MAX + " bytes");
+		throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
 	}
 
 	private static void write(DataOutput out, @Nullable Object part, int depth) throws IOException {
@@ -216,7 +216,7 @@ final class KeyCodec {
 	}
 
 	private List<@Nullable Object> readParts(DataInput in, int depth) throws IOException, ReflectiveOperationException {
-		if (depth >= DEPTH_MAX) {
+		if (depth >= MAX_DEPTH) {
 			throw new IOException("nested too deeply");
 		}
 		List<@Nullable Object> parts = new ArrayList<>();

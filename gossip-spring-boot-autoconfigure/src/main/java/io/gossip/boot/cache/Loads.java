@@ -18,7 +18,7 @@ final class Loads {
 	 * A load that fails or is not cached never ends, so the oldest is forgotten at this
 	 * limit.
 	 */
-	private static final int LOADS_MAX = 20_000;
+	private static final int MAX_LOADS = 20_000;
 
 	/** A prime, so that all bits of a hash code count. */
 	private static final int STRIPES = 4093;
@@ -48,7 +48,7 @@ final class Loads {
 		forget(loader, key);
 		this.loads.put(load.id, load);
 		this.loadsByKey.computeIfAbsent(key, (absent) -> new HashSet<>()).add(load);
-		if (this.loads.size() > LOADS_MAX) {
+		if (this.loads.size() > MAX_LOADS) {
 			abandon(this.loads.values().iterator().next());
 		}
 		return load;

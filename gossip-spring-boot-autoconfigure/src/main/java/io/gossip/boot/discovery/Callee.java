@@ -14,7 +14,7 @@ import io.gossip.Member;
 final class Callee {
 
 	/** The number of unanswered calls in a row after which a member is ejected. */
-	static final int UNANSWERED_MAX = 3;
+	static final int MAX_UNANSWERED = 3;
 
 	/** How many calls show what is usual. */
 	private static final int SAMPLE = 15;
@@ -25,7 +25,7 @@ final class Callee {
 	/** A call is overdue once it has waited this many times as long as is usual. */
 	private static final int HANG_FACTOR = 4;
 
-	private static final long OVERDUE_NANOS_MIN = TimeUnit.SECONDS.toNanos(3);
+	private static final long MIN_OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
 	/** How long a member is ejected before the first call tries it again. */
 	private static final long MIN_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,7 +49,7 @@ final class Callee {
 	 * Beyond this many open calls, the oldest is no longer timed. Spring Cloud does not
 	 * report the end of a cancelled call.
 	 */
-	private static final int TIMED_CALLS_MAX = 1024;
+	private static final int MAX_TIMED_CALLS = 1024;
 
 	final Member member;
 
@@ -104,7 +104,7 @@ final class Callee {
 	/** Returns whether the call tries an ejected member, which begins another pause. */
 	boolean onStart(long nowNanos, Object call) {
 		this.startNanos.put(System.identityHashCode(call), nowNanos);
-		if (this.startNanos.size() > TIMED_CALLS_MAX) {
+		if (this.startNanos.size() > MAX_TIMED_CALLS) {
 			this.startNanos.remove(this.startNanos.keySet().iterator().next());
 		}
 		this.calledNanos = nowNanos;
@@ -158,7 +158,7 @@ final class Callee {
 			this.isRetried = false;
 			this.backoffNanos = Math.min(2 * this.backoffNanos, MAX_BACKOFF_NANOS);
 		}
-		else if (this.failures != UNANSWERED_MAX) {
+		else if (this.failures != MAX_UNANSWERED) {
 			// Most further failures are of calls that started before the ejection.
 			return false;
 		}
@@ -192,7 +192,7 @@ final class Callee {
 	 * Returns whether enough calls are unanswered that the member may turn out to hang.
 	 */
 	boolean mayHang(long nowNanos) {
-		return this.waiting >= UNANSWERED_MAX && !isEjected() && idleNanos(nowNanos) < STALE_NANOS;
+		return this.waiting >= MAX_UNANSWERED && !isEjected() && idleNanos(nowNanos) < STALE_NANOS;
 	}
 
 	/**
@@ -207,14 +207,14 @@ final class Callee {
 		long usualNanos = Math.max(otherNanos, Math.max(this.calls.median, other.calls.median));
 		long slowestNanos = Math.max(otherNanos, Math.max(this.calls.longest, other.calls.longest));
 		return nowNanos - this.waitingNanos[0] >= HANG_NANOS
-				&& (areOverdue(UNANSWERED_MAX, slowestNanos, nowNanos) || areOverdue(SAMPLE, usualNanos, nowNanos))
+				&& (areOverdue(MAX_UNANSWERED, slowestNanos, nowNanos) || areOverdue(SAMPLE, usualNanos, nowNanos))
 				&& other.calls.count > 0 && other.answeredStartNanos - this.waitingNanos[0] > 0
 				&& other.member.service().orElse("").equalsIgnoreCase(this.member.service().orElse(""));
 	}
 
 	private boolean areOverdue(int count, long usualNanos, long nowNanos) {
 		return this.waiting >= count
-				&& nowNanos - this.waitingNanos[count - 1] >= Math.max(OVERDUE_NANOS_MIN, HANG_FACTOR * usualNanos);
+				&& nowNanos - this.waitingNanos[count - 1] >= Math.max(MIN_OVERDUE_NANOS, HANG_FACTOR * usualNanos);
 	}
 
 	/** Counts the calls that hang as failed, which ejects the member. */
@@ -226,7 +226,7 @@ final class Callee {
 	}
 
 	boolean isEjected() {
-		return this.failures >= UNANSWERED_MAX;
+		return this.failures >= MAX_UNANSWERED;
 	}
 
 	/** Returns whether the member is ejected, and no trial call is due. */

@@ -45,7 +45,7 @@ final class FreezeDetector {
 	 * suspected, others reach it, so it is the path that is broken. Its silence then
 	 * means nothing until it has answered again.
 	 */
-	private static final int UNANSWERED_MAX = 12;
+	private static final int MAX_UNANSWERED = 12;
 
 	/** The minimum time between two pings over a broken path. */
 	private static final long RECHECK_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -144,12 +144,12 @@ final class FreezeDetector {
 	private boolean ping(Silence silence) {
 		long nowNanos = this.services.nanoTime();
 		Callee callee = silence.callee;
-		if (callee.unansweredPings >= UNANSWERED_MAX && nowNanos - callee.pingedNanos < RECHECK_NANOS) {
+		if (callee.unansweredPings >= MAX_UNANSWERED && nowNanos - callee.pingedNanos < RECHECK_NANOS) {
 			return false;
 		}
 		callee.pingedNanos = nowNanos;
 		return this.services.ping(callee.member, this.timer, () -> onPingAnswered(silence, nowNanos))
-				&& ++callee.unansweredPings <= UNANSWERED_MAX;
+				&& ++callee.unansweredPings <= MAX_UNANSWERED;
 	}
 
 	private void onPingAnswered(Silence silence, long sentNanos) {

@@ -31,7 +31,7 @@ final class OtherRegistries {
 	private static final Logger LOGGER = LoggerFactory.getLogger(OtherRegistries.class);
 
 	/** The names come from requests, for example in a gateway. */
-	private static final int SERVICES_MAX = 1024;
+	private static final int MAX_SERVICES = 1024;
 
 	private final ServiceInstances instances;
 
@@ -113,7 +113,7 @@ final class OtherRegistries {
 
 	private void log(String service, String source) {
 		String name = service.toLowerCase(Locale.ROOT);
-		boolean hasRoom = this.sources.size() < SERVICES_MAX || this.sources.containsKey(name);
+		boolean hasRoom = this.sources.size() < MAX_SERVICES || this.sources.containsKey(name);
 		if (hasRoom && !source.equals(this.sources.put(name, source))) {
 			LOGGER.info("The instances of service '{}' come from {}", name, source);
 		}

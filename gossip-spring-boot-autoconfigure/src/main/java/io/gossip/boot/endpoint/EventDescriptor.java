@@ -47,7 +47,7 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 		@Nullable Integer confirmations, @Nullable Long suspectedMillis, @Nullable Boolean processEnded,
 		@Nullable String change, @Nullable List<String> details, String viewHash) {
 
-	private static final int DETAILS_MAX = 10;
+	private static final int MAX_DETAILS = 10;
 
 	static EventDescriptor of(ClusterEvent event, Instant time, ClusterView view, Member self) {
 		String accuser = null;
@@ -119,7 +119,7 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 		Map<String, String> current = Formats.labels(after.metadata());
 		Stream<String> entries = changedKeys(before, after)
 			.map((key) -> key + ": " + old.getOrDefault(key, "(none)") + " -> " + current.getOrDefault(key, "(none)"));
-		return Stream.concat(address, entries).limit(DETAILS_MAX).map(ValueDescriptor::shorten).toList();
+		return Stream.concat(address, entries).limit(MAX_DETAILS).map(ValueDescriptor::shorten).toList();
 	}
 
 	private static Stream<String> changedKeys(Member before, Member after) {

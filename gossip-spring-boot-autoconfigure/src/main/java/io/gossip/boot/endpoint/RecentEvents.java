@@ -21,20 +21,20 @@ import io.gossip.node.GossipNode;
  */
 final class RecentEvents implements NodeParticipant {
 
-	private final int sizeMax;
+	private final int maxSize;
 
 	private final Deque<EventDescriptor> events = new ArrayDeque<>();
 
 	private long count;
 
-	RecentEvents(int sizeMax) {
-		this.sizeMax = sizeMax;
+	RecentEvents(int maxSize) {
+		this.maxSize = maxSize;
 	}
 
 	/** Returns the history of a node's events, which stays empty if the size is 0. */
-	static RecentEvents of(GossipNode node, int sizeMax) {
-		RecentEvents history = new RecentEvents(sizeMax);
-		if (sizeMax <= 0) {
+	static RecentEvents of(GossipNode node, int maxSize) {
+		RecentEvents history = new RecentEvents(maxSize);
+		if (maxSize <= 0) {
 			return history;
 		}
 		GossipCluster cluster = node.cluster();
@@ -49,7 +49,7 @@ final class RecentEvents implements NodeParticipant {
 
 	void add(EventDescriptor descriptor) {
 		synchronized (this.events) {
-			if (this.events.size() >= this.sizeMax) {
+			if (this.events.size() >= this.maxSize) {
 				forgetOne();
 			}
 			this.events.addLast(descriptor);
@@ -65,7 +65,7 @@ final class RecentEvents implements NodeParticipant {
 	 */
 	private void forgetOne() {
 		long failures = this.events.stream().filter(RecentEvents::isFailure).count();
-		if (2 * failures > this.sizeMax) {
+		if (2 * failures > this.maxSize) {
 			this.events.removeFirst();
 			return;
 		}

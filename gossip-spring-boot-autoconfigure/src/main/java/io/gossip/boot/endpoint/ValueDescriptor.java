@@ -17,9 +17,9 @@ import io.gossip.ClusterValues;
  */
 record ValueDescriptor(String key, String value, String writer, Instant time) {
 
-	private static final int LISTED_MAX = 20;
+	private static final int MAX_LISTED = 20;
 
-	private static final int CHARS_MAX = 200;
+	private static final int MAX_CHARS = 200;
 
 	static List<ValueDescriptor> latestOf(ClusterValues values) {
 		return values.entries()
@@ -28,13 +28,13 @@ record ValueDescriptor(String key, String value, String writer, Instant time) {
 			.map((entry) -> new ValueDescriptor(entry.getKey(), shorten(entry.getValue().value()),
 					entry.getValue().writer(), entry.getValue().time()))
 			.sorted(Comparator.comparing(ValueDescriptor::time).reversed())
-			.limit(LISTED_MAX)
+			.limit(MAX_LISTED)
 			.toList();
 	}
 
 	static String shorten(String text) {
-		return (text.codePointCount(0, text.length()) <= CHARS_MAX) ? text
-				: text.substring(0, text.offsetByCodePoints(0, CHARS_MAX)) + "...";
+		return (text.codePointCount(0, text.length()) <= MAX_CHARS) ? text
+				: text.substring(0, text.offsetByCodePoints(0, MAX_CHARS)) + "...";
 	}
 
 }

@@ -39,7 +39,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 	 * The maximum number of member names in one health detail. The endpoint shows all
 	 * names.
 	 */
-	static final int NAMES_MAX = 20;
+	static final int MAX_NAMES = 20;
 
 	private final GossipNode node;
 
@@ -130,7 +130,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 		withNames(builder, "failed", namesOf(view, MemberState.FAILED));
 		if (!view.unreachableZones().isEmpty()) {
 			builder.withDetail("unreachableZones",
-					view.unreachableZones().stream().map(Zone::name).sorted().limit(NAMES_MAX).toList());
+					view.unreachableZones().stream().map(Zone::name).sorted().limit(MAX_NAMES).toList());
 		}
 		builder.withDetail("viewHash", Formats.viewHash(view.hash()));
 	}
@@ -145,10 +145,10 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	private static void withNames(Health.Builder builder, String detail, List<String> names) {
 		if (!names.isEmpty()) {
-			builder.withDetail(detail, names.stream().sorted().limit(NAMES_MAX).toList());
+			builder.withDetail(detail, names.stream().sorted().limit(MAX_NAMES).toList());
 		}
-		if (names.size() > NAMES_MAX) {
-			builder.withDetail(detail + "NotShown", names.size() - NAMES_MAX);
+		if (names.size() > MAX_NAMES) {
+			builder.withDetail(detail + "NotShown", names.size() - MAX_NAMES);
 		}
 	}
 
@@ -184,10 +184,10 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 				details.put("previousKey", security.previousKey());
 			}
 			details.put("acceptPlaintext", security.acceptPlaintext());
-			details.put("pendingMembers", security.pendingMembers().stream().limit(NAMES_MAX).toList());
+			details.put("pendingMembers", security.pendingMembers().stream().limit(MAX_NAMES).toList());
 		}
-		if (security.pendingMembers().size() > NAMES_MAX) {
-			details.put("pendingMembersNotShown", security.pendingMembers().size() - NAMES_MAX);
+		if (security.pendingMembers().size() > MAX_NAMES) {
+			details.put("pendingMembersNotShown", security.pendingMembers().size() - MAX_NAMES);
 		}
 		builder.withDetail("security", details);
 	}

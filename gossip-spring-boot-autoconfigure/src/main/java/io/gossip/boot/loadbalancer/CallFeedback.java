@@ -27,7 +27,7 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 	 * The maximum number of causes of an exception that are examined. Without a limit,
 	 * the search would never end if an exception is among its own causes.
 	 */
-	private static final int CAUSES_MAX = 16;
+	private static final int MAX_CAUSES = 16;
 
 	private final OutlierDetector outliers;
 
@@ -81,7 +81,7 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 	static @Nullable Failure failure(@Nullable Throwable thrown) {
 		boolean isUnanswered = false;
 		Throwable cause = thrown;
-		for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
+		for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
 			if (cause instanceof InterruptedException) {
 				return null;
 			}

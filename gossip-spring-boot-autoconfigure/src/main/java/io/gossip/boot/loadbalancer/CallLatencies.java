@@ -34,7 +34,7 @@ final class CallLatencies {
 	 * The time after which a call no longer counts as open. If a {@code WebClient} call
 	 * is cancelled, Spring Cloud does not report its end.
 	 */
-	static final long OPEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+	static final long MAX_OPEN_NANOS = TimeUnit.SECONDS.toNanos(60);
 
 	/** The weight of each call in the success rate of an instance. */
 	private static final double OUTCOME = 0.25;
@@ -64,10 +64,10 @@ final class CallLatencies {
 	/**
 	 * The maximum number of open calls. Beyond it, the oldest no longer count as open.
 	 */
-	private static final int OPEN_MAX = 100_000;
+	private static final int MAX_OPEN = 100_000;
 
 	/** The maximum number of instances whose latencies are remembered. */
-	private static final int INSTANCES_MAX = 10_000;
+	private static final int MAX_INSTANCES = 10_000;
 
 	private final LongSupplier nanoTime;
 
@@ -86,7 +86,7 @@ final class CallLatencies {
 
 		@Override
 		protected boolean removeEldestEntry(Map.Entry<Object, Latency> eldest) {
-			return size() > INSTANCES_MAX;
+			return size() > MAX_INSTANCES;
 		}
 
 	};
@@ -206,7 +206,7 @@ final class CallLatencies {
 		Iterator<OpenCall> oldest = this.openCalls.values().iterator();
 		while (oldest.hasNext()) {
 			OpenCall call = oldest.next();
-			if (nowNanos - call.startNanos < OPEN_NANOS_MAX && this.openCalls.size() <= OPEN_MAX) {
+			if (nowNanos - call.startNanos < MAX_OPEN_NANOS && this.openCalls.size() <= MAX_OPEN) {
 				return;
 			}
 			call.latency.open--;

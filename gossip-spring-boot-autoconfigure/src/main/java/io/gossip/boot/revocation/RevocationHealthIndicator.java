@@ -14,7 +14,7 @@ import org.springframework.boot.health.contributor.Health;
 class RevocationHealthIndicator extends AbstractHealthIndicator {
 
 	/** The maximum number of node names in one detail. The endpoint shows all names. */
-	private static final int NAMES_MAX = 20;
+	private static final int MAX_NAMES = 20;
 
 	private final Revocations revocations;
 
@@ -33,12 +33,12 @@ class RevocationHealthIndicator extends AbstractHealthIndicator {
 			builder.up();
 		}
 		builder.withDetail("confirmed", status.confirmed())
-			.withDetail("revoked", status.list().revocations().keySet().stream().limit(NAMES_MAX).toList());
+			.withDetail("revoked", status.list().revocations().keySet().stream().limit(MAX_NAMES).toList());
 		if (status.age() != null) {
 			builder.withDetail("ageMillis", status.age().toMillis());
 		}
 		if (!status.lost().isEmpty()) {
-			builder.withDetail("lost", status.lost().stream().limit(NAMES_MAX).toList());
+			builder.withDetail("lost", status.lost().stream().limit(MAX_NAMES).toList());
 		}
 		if (status.failure() != null) {
 			builder.withDetail("problem", status.failure());

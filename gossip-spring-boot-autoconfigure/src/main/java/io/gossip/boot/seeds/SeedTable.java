@@ -27,7 +27,7 @@ final class SeedTable {
 	static final Duration RETENTION = Duration.ofDays(7);
 
 	/** A node reads this many rows, those refreshed last. */
-	private static final int ROWS_MAX = 64;
+	private static final int MAX_ROWS = 64;
 
 	private final JdbcTable table;
 
@@ -92,7 +92,7 @@ final class SeedTable {
 			try (PreparedStatement statement = connection.prepareStatement(
 					"SELECT address, refreshed FROM gossip_seeds WHERE cluster_name = ? ORDER BY refreshed DESC")) {
 				statement.setString(1, this.cluster);
-				statement.setMaxRows(ROWS_MAX);
+				statement.setMaxRows(MAX_ROWS);
 				try (ResultSet result = statement.executeQuery()) {
 					while (result.next()) {
 						boolean isExpired = result.getLong(2) < oldest;

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Binding<T> {
 
 	/** A warning names no more values than this. */
-	private static final int NAMED_MAX = 5;
+	private static final int MAX_NAMED = 5;
 
-	private static final int RETRIED_AT_ONCE_MAX = 10;
+	private static final int MAX_RETRIED_AT_ONCE = 10;
 
 	private final ClusterValues values;
 
@@ -92,7 +92,7 @@ final class Binding<T> {
 			if (wanted.equals(old.wanted)) {
 				return;
 			}
-			boolean hasMany = old.reasons.size() > RETRIED_AT_ONCE_MAX;
+			boolean hasMany = old.reasons.size() > MAX_RETRIED_AT_ONCE;
 			State<T> next = rebind(old, wanted,
 					(key) -> !hasMany || !Objects.equals(wanted.get(key), old.wanted.get(key)));
 			if (replace(old, next)) {
@@ -117,10 +117,10 @@ final class Binding<T> {
 		ignored.putAll(next.reasons);
 		List<String> named = ignored.keySet()
 			.stream()
-			.limit(NAMED_MAX)
+			.limit(MAX_NAMED)
 			.map((key) -> describe(key, next.wanted.get(key), ignored.get(key)))
 			.toList();
-		String more = (ignored.size() > NAMED_MAX) ? " and " + (ignored.size() - NAMED_MAX) + " more" : "";
+		String more = (ignored.size() > MAX_NAMED) ? " and " + (ignored.size() - MAX_NAMED) + " more" : "";
 		this.services.warn("values " + this.binder,
 				ignored.isEmpty() ? null : "The settings " + this.binder + " ignore " + String.join(" and ", named)
 						+ more + ". The last valid values still apply. Correct or remove the cluster value.");

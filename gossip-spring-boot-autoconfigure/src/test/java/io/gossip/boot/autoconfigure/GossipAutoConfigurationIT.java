@@ -134,9 +134,9 @@ class GossipAutoConfigurationIT {
 				TestNode.awaitPhase(context, NodePhase.JOINED);
 				GossipCluster cluster = context.getBean(GossipCluster.class);
 				Topic<byte[]> topic = cluster.topic("prices", Codec.bytes());
-				int bytesMax = 64 * 1024 - 64 - "prices".length();
-				topic.publish(new byte[bytesMax]);
-				assertThatIllegalArgumentException().isThrownBy(() -> topic.publish(new byte[bytesMax + 1]));
+				int maxBytes = 64 * 1024 - 64 - "prices".length();
+				topic.publish(new byte[maxBytes]);
+				assertThatIllegalArgumentException().isThrownBy(() -> topic.publish(new byte[maxBytes + 1]));
 				assertThatExceptionOfType(GossipException.LimitReached.class)
 					.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> cluster.values().put("key", "v" + i)));
 				assertThatIllegalArgumentException().isThrownBy(() -> cluster.topic("x".repeat(65), Codec.bytes()));

@@ -80,14 +80,14 @@ class FreezeDetectorTests {
 
 	@ParameterizedTest
 	@CsvSource({ "10, 8", "200, 1" })
-	void aFrozenInstanceGetsAHandfulOfCallsAndIsBackAsSoonAsItsNodeAnswers(int intervalMillis, int lostMax) {
+	void aFrozenInstanceGetsAHandfulOfCallsAndIsBackAsSoonAsItsNodeAnswers(int intervalMillis, int maxLost) {
 		this.callInterval = Duration.ofMillis(intervalMillis);
 		warmUp();
 		// Only the node's answer can then show that the instance is back.
 		this.latencyOfFirst = (call) -> TEN_SECONDS;
 		this.first.pause();
 		call(Duration.ofMillis(1800));
-		assertThat(this.callsToFirst).isBetween(1, lostMax);
+		assertThat(this.callsToFirst).isBetween(1, maxLost);
 		assertThat(avoided()).containsExactly(this.first);
 
 		this.first.resume();
@@ -334,7 +334,7 @@ class FreezeDetectorTests {
 	}
 
 	private void failThreeCalls(SimulatedNode node) {
-		for (int i = 0; i < Callee.UNANSWERED_MAX; i++) {
+		for (int i = 0; i < Callee.MAX_UNANSWERED; i++) {
 			this.outliers.onFailure(memberOf(node), "call", Failure.SILENT);
 		}
 	}

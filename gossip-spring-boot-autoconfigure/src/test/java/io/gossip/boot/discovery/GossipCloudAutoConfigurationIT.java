@@ -152,7 +152,7 @@ class GossipCloudAutoConfigurationIT {
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.cache.enabled=false").run((context) -> {
 			assertThat(context).doesNotHaveBean(LoadBalancerCacheManager.class);
 			OutlierDetector outliers = context.getBean(OutlierDetector.class);
-			for (int i = 0; i < Callee.UNANSWERED_MAX; i++) {
+			for (int i = 0; i < Callee.MAX_UNANSWERED; i++) {
 				outliers.onFailure(TestNode.cluster(context).localMember(), "call", OutlierDetector.Failure.REFUSED);
 			}
 			assertThat(TestNode.status(context).listenerErrors()).isZero();

@@ -100,13 +100,13 @@ class HungInstanceTests {
 
 	@ParameterizedTest
 	@CsvSource({ "50, 15, 15", "50, 12, 30", "1000, 12, 30", "4000, 12, 30", "50, 600, 600" })
-	void aServiceThatBecomesSlowEverywhereLosesNoInstance(int intervalMillis, int secondsMin, int secondsMax) {
+	void aServiceThatBecomesSlowEverywhereLosesNoInstance(int intervalMillis, int minSeconds, int maxSeconds) {
 		this.interval = Duration.ofMillis(intervalMillis);
 		call(MINUTE, (member) -> QUICK);
 		// The first instance is affected a little earlier than the others.
-		call(Duration.ofSeconds(1), (member) -> member.equals(this.first) ? Duration.ofSeconds(secondsMin) : QUICK);
+		call(Duration.ofSeconds(1), (member) -> member.equals(this.first) ? Duration.ofSeconds(minSeconds) : QUICK);
 		call(Duration.ofMinutes(3),
-				(member) -> Duration.ofMillis(this.random.nextInt(1000 * secondsMin, 1000 * secondsMax + 1)));
+				(member) -> Duration.ofMillis(this.random.nextInt(1000 * minSeconds, 1000 * maxSeconds + 1)));
 		assertThat(this.everEjected).isEmpty();
 	}
 

@@ -28,7 +28,7 @@ class GossipPageIT {
 	private static final String BROWSER = "text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,"
 			+ "image/apng,*/*;q=0.8";
 
-	private static final int SOURCE_BYTES_MAX = 80 * 1024;
+	private static final int MAX_SOURCE_BYTES = 80 * 1024;
 
 	private static final Pattern FILE = Pattern.compile("(?:href|src)=\"([^\"]+/page/[^\"]+)\"");
 
@@ -116,7 +116,7 @@ class GossipPageIT {
 			.getResources("classpath:io/gossip/boot/endpoint/page/*")) {
 			bytes += file.contentLength();
 		}
-		assertThat(bytes).isBetween(10_000L, (long) SOURCE_BYTES_MAX);
+		assertThat(bytes).isBetween(10_000L, (long) MAX_SOURCE_BYTES);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -32,7 +32,7 @@ final class SampleCluster {
 
 	private static final List<String> SERVICES = List.of("orders", "payments", "gateway", "quotes", "search");
 
-	private static final int HEARD_MAX = 128;
+	private static final int MAX_HEARD = 128;
 
 	/** Five zones for large clusters. */
 	static final String[] ZONES = { "eu-west-1a", "eu-west-1b", "eu-west-1c", "us-east-1a", "us-east-1b" };
@@ -261,7 +261,7 @@ final class SampleCluster {
 
 	private Map<String, Long> heard(MemberDescriptor node) {
 		Map<String, Long> heard = new LinkedHashMap<>();
-		double share = (double) HEARD_MAX / this.members.size();
+		double share = (double) MAX_HEARD / this.members.size();
 		for (MemberDescriptor member : this.members) {
 			if (member != node && member.state() == MemberState.ALIVE && !member.zone().equals(this.unreachable)
 					&& this.random.nextDouble() < share) {

@@ -55,7 +55,7 @@ class CancelledCallsIT {
 				call.dispose();
 			}
 			AtomicLong nanos = caller.getBean(Caller.class).nanos;
-			nanos.addAndGet(CallLatencies.OPEN_NANOS_MAX - 1);
+			nanos.addAndGet(CallLatencies.MAX_OPEN_NANOS - 1);
 			assertThat(latencies.open(instance)).isEqualTo(CALLS);
 			nanos.incrementAndGet();
 			assertThat(latencies.open(instance)).isZero();

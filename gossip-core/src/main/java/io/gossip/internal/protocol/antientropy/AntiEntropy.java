@@ -25,10 +25,10 @@ public final class AntiEntropy {
 	 * The maximum number of differing inner nodes of the digest trees that one sync
 	 * examines further. Later syncs examine the others.
 	 */
-	private static final int BRANCHES_MAX = 8;
+	private static final int MAX_BRANCHES = 8;
 
 	/** The maximum number of records that one packet may request by their hashes. */
-	private static final int WANTED_MAX = 1024;
+	private static final int MAX_WANTED = 1024;
 
 	/**
 	 * The number of bytes that this node reserves in a packet for each VERSIONS message,
@@ -125,9 +125,9 @@ public final class AntiEntropy {
 	private void descend(int differing) {
 		// If more inner nodes differ than one sync may examine, each sync starts at a
 		// different one, so that each gets its turn.
-		int start = (Integer.bitCount(differing) > BRANCHES_MAX) ? this.nextBranch++ % DigestTree.WIDTH : 0;
+		int start = (Integer.bitCount(differing) > MAX_BRANCHES) ? this.nextBranch++ % DigestTree.WIDTH : 0;
 		int branches = 0;
-		for (int i = 0; i < DigestTree.WIDTH && branches < BRANCHES_MAX; i++) {
+		for (int i = 0; i < DigestTree.WIDTH && branches < MAX_BRANCHES; i++) {
 			int child = (start + i) % DigestTree.WIDTH;
 			if ((differing & (1 << child)) != 0) {
 				branches++;
@@ -270,7 +270,7 @@ public final class AntiEntropy {
 	 * @return false if the packet requests too many records
 	 */
 	public boolean onHashRequest(int hash) {
-		if (this.wantedCount == WANTED_MAX) {
+		if (this.wantedCount == MAX_WANTED) {
 			return false;
 		}
 		if (this.wantedCount == this.wanted.length) {

@@ -183,7 +183,7 @@ public final class Sync implements SyncActions {
 			return;
 		}
 		PacketEncoder packet = salted(this.outbox.begin(this.peerId));
-		int room = packet.leavesHashesMax();
+		int room = packet.maxLeavesHashes();
 		// If not all hashes fit, start at a random leaf. Over several syncs, each leaf
 		// gets its turn.
 		boolean fits = this.digest.size(prefix, leaves) <= room;
@@ -224,7 +224,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public int recordBytes(int slot) {
-		return PacketEncoder.recordLengthMax(this.table.member(slot));
+		return PacketEncoder.maxRecordLength(this.table.member(slot));
 	}
 
 	/**

@@ -41,7 +41,7 @@ public final class SyncSchedule {
 	 */
 	private static final int PROMPT_SYNCS = 12;
 
-	private static final int DOUBLINGS_MAX = 8;
+	private static final int MAX_DOUBLINGS = 8;
 
 	/**
 	 * The time from the last forged report about this node to the next periodic sync,
@@ -152,7 +152,7 @@ public final class SyncSchedule {
 			this.tableVersion = this.table.version();
 			this.fruitless = 0;
 		}
-		int doublings = Math.min(Math.max(this.fruitless - PROMPT_SYNCS, 0), DOUBLINGS_MAX);
+		int doublings = Math.min(Math.max(this.fruitless - PROMPT_SYNCS, 0), MAX_DOUBLINGS);
 		if (differsNanos < delayNanos
 				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, MIN_INTERVAL_NANOS) << doublings) {
 			return false;

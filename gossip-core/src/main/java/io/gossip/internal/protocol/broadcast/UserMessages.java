@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class UserMessages {
 
 	/** More than the byte budgets carry while a broadcast is remembered. */
-	private static final int HEARD_MAX = 1 << 17;
+	private static final int MAX_HEARD = 1 << 17;
 
 	private final NodeContext node;
 
@@ -36,7 +36,7 @@ public final class UserMessages {
 
 	private final Outbox outbox;
 
-	private final SeenBroadcasts heard = new SeenBroadcasts(HEARD_MAX, 2 * Broadcasts.LIFETIME_NANOS);
+	private final SeenBroadcasts heard = new SeenBroadcasts(MAX_HEARD, 2 * Broadcasts.LIFETIME_NANOS);
 
 	private final OriginLimit origins;
 
@@ -66,7 +66,7 @@ public final class UserMessages {
 		if (this.node.config().get(AdvancedSettings.MAX_SENDS) == 0) {
 			return dropped(DropReason.BROADCASTS_OFF);
 		}
-		if (this.sequence == WireLimits.VERSION_MAX || !this.allowance.tryTake(nowNanos, 1)) {
+		if (this.sequence == WireLimits.MAX_VERSION || !this.allowance.tryTake(nowNanos, 1)) {
 			this.node.report(new Finding.RateLimited());
 			return dropped(DropReason.MESSAGE_RATE_LIMIT);
 		}

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DuplicateNode {
 
-	private static final int PINGS_MAX = 3;
+	private static final int MAX_PINGS = 3;
 
-	private static final int HEARD_INTERVALS_MAX = 30;
+	private static final int MAX_HEARD_INTERVALS = 30;
 
 	/** The minimum time between two reports of the same conflict. */
 	private static final long TELL_AGAIN_NANOS = 60_000_000_000L;
@@ -107,7 +107,7 @@ public final class DuplicateNode {
 	}
 
 	private void onTimer(long nowNanos) {
-		if (this.pings < PINGS_MAX) {
+		if (this.pings < MAX_PINGS) {
 			ping(nowNanos);
 		}
 		else {
@@ -142,7 +142,7 @@ public final class DuplicateNode {
 		long intervalNanos = this.node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		long agoNanos = nowNanos - this.heardNanos;
 		boolean isSame = this.isHeard && claimedInstance == this.heardInstance
-				&& agoNanos < HEARD_INTERVALS_MAX * intervalNanos;
+				&& agoNanos < MAX_HEARD_INTERVALS * intervalNanos;
 		if (isSame && agoNanos < intervalNanos) {
 			return false;
 		}
@@ -211,7 +211,7 @@ public final class DuplicateNode {
 			this.pings++;
 			this.outbox.begin(this.node.selfId(), this.startId).ping(this.sequence);
 			this.outbox.send(to, TrafficClass.BULK);
-			this.timer.arm(nowNanos + this.node.config().get(Settings.PROBE_INTERVAL).toNanos() / PINGS_MAX);
+			this.timer.arm(nowNanos + this.node.config().get(Settings.PROBE_INTERVAL).toNanos() / MAX_PINGS);
 		}
 	}
 

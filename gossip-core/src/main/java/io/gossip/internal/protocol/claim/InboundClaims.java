@@ -19,7 +19,7 @@ import io.gossip.internal.protocol.wire.RecordCursor;
 public final class InboundClaims {
 
 	/** Within this time, every node hears of a member that has joined or returned. */
-	private static final int NEWS_MILLIS_MAX = 60_000;
+	private static final int MAX_NEWS_MILLIS = 60_000;
 
 	private final NodeContext node;
 
@@ -187,7 +187,7 @@ public final class InboundClaims {
 			return isForgotten;
 		}
 		int ageMillis = (record.state() == MemberState.ALIVE) ? record.ageMillis() : record.contentAgeMillis();
-		if (!isForgotten && (ageMillis < NEWS_MILLIS_MAX || this.packet.isSnapshot || this.packet.isReferral)) {
+		if (!isForgotten && (ageMillis < MAX_NEWS_MILLIS || this.packet.isSnapshot || this.packet.isReferral)) {
 			return false;
 		}
 		boolean isAsked = this.peers.askStranger(this.packet.nowNanos, record);

@@ -53,7 +53,7 @@ public final class Retention {
 	/** The time that a member which is not in the table has to send its record. */
 	private static final long ANSWER_NANOS = 5_000_000_000L;
 
-	private static final int STRANGERS_MAX = 4096;
+	private static final int MAX_STRANGERS = 4096;
 
 	private final NodeContext node;
 
@@ -181,7 +181,7 @@ public final class Retention {
 	 * earlier one has had no answer.
 	 */
 	boolean hasRequestTimedOut(long nowNanos, long subject) {
-		if (this.askedNanos.size() == STRANGERS_MAX) {
+		if (this.askedNanos.size() == MAX_STRANGERS) {
 			this.askedNanos.clear();
 		}
 		return nowNanos - this.askedNanos.computeIfAbsent(subject, (id) -> nowNanos) >= ANSWER_NANOS;

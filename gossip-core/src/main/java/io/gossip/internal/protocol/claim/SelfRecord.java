@@ -79,7 +79,7 @@ public class SelfRecord {
 	private static int toleratedPauseMillis(GossipConfig config) {
 		long millis = Math.max(config.get(Settings.TOLERATED_PAUSE).toMillis(),
 				2 * config.get(Settings.PROBE_INTERVAL).toMillis());
-		return (int) Math.min(millis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX);
+		return (int) Math.min(millis, WireLimits.MAX_TOLERATED_PAUSE_MILLIS);
 	}
 
 	/** Returns this node as other members see it. */
@@ -99,7 +99,7 @@ public class SelfRecord {
 	public void resumeFrom(int incarnation, int contentVersion) {
 		if (!isPlausible(incarnation) || !isPlausible(contentVersion)) {
 			throw new IllegalArgumentException("incarnation " + incarnation + " and content version " + contentVersion
-					+ " must be from 0 to " + (WireLimits.VERSION_MAX - 2));
+					+ " must be from 0 to " + (WireLimits.MAX_VERSION - 2));
 		}
 		this.versions.raiseAbove(incarnation);
 		this.versions.raiseContentAbove(contentVersion);
@@ -107,7 +107,7 @@ public class SelfRecord {
 	}
 
 	private static boolean isPlausible(int version) {
-		return version >= 0 && version < WireLimits.VERSION_MAX - 1;
+		return version >= 0 && version < WireLimits.MAX_VERSION - 1;
 	}
 
 	/** Adds this node to its own table. */
@@ -190,7 +190,7 @@ public class SelfRecord {
 	void takeOver(long nowNanos, int startId, int incarnation, int contentVersion) {
 		this.predecessors = Stream.concat(Stream.of(startId), this.predecessors.stream())
 			.distinct()
-			.limit(WireLimits.PREDECESSORS_MAX)
+			.limit(WireLimits.MAX_PREDECESSORS)
 			.toList();
 		this.versions.raiseAbove(incarnation);
 		// The predecessors are part of the content, so its version rises in any case.
@@ -258,7 +258,7 @@ public class SelfRecord {
 
 	private MemberRecord withContent(String name, Address address, SortedMap<String, String> metadata) {
 		return new MemberRecord(this.member.id(), this.member.startId(), name, address, this.member.zone(), metadata,
-				this.versions.contentVersion(), this.member.protocolMin(), this.member.protocolMax(),
+				this.versions.contentVersion(), this.member.minProtocol(), this.member.maxProtocol(),
 				this.member.toleratedPauseMillis(), this.predecessors, this.member.keyId());
 	}
 

@@ -17,7 +17,7 @@ final class RequestedProbes {
 	static final long MIN_INTERVAL_NANOS = 500_000_000L;
 
 	/** The maximum number of such probes per second, of all members together. */
-	static final int PER_SECOND_MAX = 20;
+	static final int MAX_PER_SECOND = 20;
 
 	private final NodeContext node;
 
@@ -25,7 +25,7 @@ final class RequestedProbes {
 
 	private final FailureDetector detector;
 
-	private final RateLimiter probes = new RateLimiter(MIN_INTERVAL_NANOS, PER_SECOND_MAX);
+	private final RateLimiter probes = new RateLimiter(MIN_INTERVAL_NANOS, MAX_PER_SECOND);
 
 	RequestedProbes(NodeContext node, MembershipTable table, FailureDetector detector) {
 		this.node = node;

@@ -23,7 +23,7 @@ final class GaugeTable {
 	private static final int HIGHEST = 10;
 
 	/** The number of gauges whose highest readings are tracked. */
-	private static final int RANKINGS_MAX = 1024;
+	private static final int MAX_RANKINGS = 1024;
 
 	/** An older reading has no priority, so that a past peak makes room. */
 	private static final long RANKED_NANOS = 30_000_000_000L;
@@ -96,7 +96,7 @@ final class GaugeTable {
 
 	/** Returns the highest readings of a gauge, or null if too many gauges have some. */
 	@Nullable Ranking ranking(int gauge) {
-		return (this.rankings.size() < RANKINGS_MAX) ? this.rankings.computeIfAbsent(gauge, Ranking::new)
+		return (this.rankings.size() < MAX_RANKINGS) ? this.rankings.computeIfAbsent(gauge, Ranking::new)
 				: this.rankings.get(gauge);
 	}
 

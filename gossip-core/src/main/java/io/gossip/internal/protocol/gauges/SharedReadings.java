@@ -38,10 +38,10 @@ public final class SharedReadings implements ProbePiggyback {
 	public static final long RETENTION_NANOS = 60_000_000_000L;
 
 	/** The maximum number of gauges that one member shares. */
-	public static final int GAUGES_MAX = 32;
+	public static final int MAX_GAUGES = 32;
 
 	/** Up to this size of the cluster, a node knows the readings of all members. */
-	private static final int COMPLETE_MAX = 100;
+	private static final int MAX_COMPLETE = 100;
 
 	private static final long MILLI_NANOS = 1_000_000L;
 
@@ -55,7 +55,7 @@ public final class SharedReadings implements ProbePiggyback {
 	private static final int BYTES_PER_SECOND = 2400;
 
 	/** The maximum size of a message, even if the settings allow larger datagrams. */
-	private static final int BYTES_MAX = 1200;
+	private static final int MAX_BYTES = 1200;
 
 	/** The size of the code and the length of a message. */
 	private static final int HEAD_BYTES = 3;
@@ -123,7 +123,7 @@ public final class SharedReadings implements ProbePiggyback {
 			return;
 		}
 		this.packets++;
-		this.roomBytes = Math.min(packet.remaining(), BYTES_MAX) - HEAD_BYTES;
+		this.roomBytes = Math.min(packet.remaining(), MAX_BYTES) - HEAD_BYTES;
 		GaugeTable.Row row = this.table.find(nowNanos, MembershipTable.SELF);
 		if (row != null) {
 			choose(row);
@@ -197,7 +197,7 @@ public final class SharedReadings implements ProbePiggyback {
 		while (body.remaining() > 0 && !body.isFailed()) {
 			int gauges = body.readByte();
 			int rows = body.readByte();
-			if (gauges > GAUGES_MAX) {
+			if (gauges > MAX_GAUGES) {
 				body.fail();
 			}
 			body.skip(gauges * Integer.BYTES + rows * (ROW_BYTES + gauges * Short.BYTES));
@@ -250,7 +250,7 @@ public final class SharedReadings implements ProbePiggyback {
 	}
 
 	private boolean isSampled() {
-		return this.members.liveCount() > COMPLETE_MAX;
+		return this.members.liveCount() > MAX_COMPLETE;
 	}
 
 	/** Returns the readings of a service's gauge that are younger than a maximum age. */

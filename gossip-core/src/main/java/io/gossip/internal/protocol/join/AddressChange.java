@@ -17,7 +17,7 @@ import io.gossip.internal.protocol.send.Outbox;
 public final class AddressChange {
 
 	/** Further members learn the address by gossip. */
-	private static final int TOLD_MAX = 64;
+	private static final int MAX_TOLD = 64;
 
 	private final NodeContext node;
 
@@ -44,7 +44,7 @@ public final class AddressChange {
 			return;
 		}
 		int told = 0;
-		for (int slot = 1; slot < this.table.slots() && told < TOLD_MAX; slot++) {
+		for (int slot = 1; slot < this.table.slots() && told < MAX_TOLD; slot++) {
 			if (this.table.isLive(slot)) {
 				Address theirs = this.table.member(slot).address();
 				tell(nowNanos, slot, theirs);

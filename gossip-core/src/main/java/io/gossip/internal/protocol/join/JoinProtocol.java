@@ -36,7 +36,7 @@ public final class JoinProtocol {
 	private static final long BATCH_NANOS = 200_000_000L;
 
 	/** Larger batches to dead hosts would use up the default number of connections. */
-	private static final int BATCH_MAX = 16;
+	private static final int MAX_BATCH = 16;
 
 	/** A seed that runs has the attempt timeout divided by this, before the next one. */
 	private static final int SEEDS_PER_ATTEMPT = 3;
@@ -45,7 +45,7 @@ public final class JoinProtocol {
 	private static final int TIMEOUTS_PER_ATTEMPT = 10;
 
 	/** The maximum number of referrals, which are members named by busy peers. */
-	private static final int REFERRALS_MAX = 16;
+	private static final int MAX_REFERRALS = 16;
 
 	/** The maximum pause after a busy peer. */
 	private static final long BUSY_BACKOFF_NANOS = 100_000_000L;
@@ -54,7 +54,7 @@ public final class JoinProtocol {
 	 * A peer that closes the connection counts as busy. After this many busy peers in an
 	 * attempt, however, it counts as unreachable, because it may not be a gossip node.
 	 */
-	private static final int BUSY_MAX = 12;
+	private static final int MAX_BUSY = 12;
 
 	private static final int HELPER_TRIES = 8;
 
@@ -281,7 +281,7 @@ public final class JoinProtocol {
 				askSeed(nowNanos);
 			}
 			boolean isSearching = this.timesBusy == 0;
-			this.batch = isSearching ? Math.min(2 * Math.max(this.batch, 1), BATCH_MAX) : 0;
+			this.batch = isSearching ? Math.min(2 * Math.max(this.batch, 1), MAX_BATCH) : 0;
 			nextNanos = nowNanos
 					+ Math.min(timeoutNanos() / SEEDS_PER_ATTEMPT, isSearching ? BATCH_NANOS : Long.MAX_VALUE);
 		}
@@ -384,7 +384,7 @@ public final class JoinProtocol {
 	 * many open connections
 	 */
 	private void onAllFailed(long nowNanos, boolean isCrowded) {
-		if (isCrowded && this.timesBusy < BUSY_MAX) {
+		if (isCrowded && this.timesBusy < MAX_BUSY) {
 			askAgainSoon(nowNanos);
 		}
 		else if (this.referrals.isEmpty() && !this.seeds.hasUnasked()) {
@@ -433,7 +433,7 @@ public final class JoinProtocol {
 	public void onReferral(long id) {
 		int slot = this.table.slotOf(id);
 		if (this.waiting && slot != MembershipTable.NO_SLOT && slot != MembershipTable.SELF && this.table.isLive(slot)
-				&& this.referrals.size() < REFERRALS_MAX) {
+				&& this.referrals.size() < MAX_REFERRALS) {
 			this.referrals.add(this.table.member(slot).address());
 		}
 	}

@@ -48,7 +48,7 @@ public final class SeedSchedule {
 	private static final int STALE_MILLIS = 120_000;
 
 	/** The number of seeds that a {@linkplain Healing#SEEKERS seeker} pings at most. */
-	private static final int PINGS_MAX = 8;
+	private static final int MAX_PINGS = 8;
 
 	/**
 	 * About this many other members ping one seed. If thousands did, they would flood it
@@ -142,7 +142,7 @@ public final class SeedSchedule {
 
 	private int drawPings() {
 		if (this.peers.isAmong(Healing.SEEKERS)) {
-			return PINGS_MAX;
+			return MAX_PINGS;
 		}
 		int live = this.table.liveCount();
 		return (live <= PINGERS || this.node.random().nextInt(live) < PINGERS) ? 1 : 0;

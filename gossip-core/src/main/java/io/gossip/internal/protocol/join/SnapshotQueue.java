@@ -22,7 +22,7 @@ final class SnapshotQueue {
 	 */
 	private static final double MAX_WAIT_SECONDS = 0.3;
 
-	private static final int TRANSFERS_MAX = 1024;
+	private static final int MAX_TRANSFERS = 1024;
 
 	private final Queue<SnapshotTransfer> transfers = new ArrayDeque<>();
 
@@ -39,9 +39,9 @@ final class SnapshotQueue {
 
 	boolean tryAdd(long nowNanos, SnapshotTransfer transfer) {
 		double rate = transfer.isPaced() ? this.bytesPerSecond / 2
-				: Math.max(this.bytesPerSecond, transfer.bytesPerSecondMin);
+				: Math.max(this.bytesPerSecond, transfer.minBytesPerSecond);
 		boolean isShort = this.waitingBytes + transfer.bytes <= MAX_WAIT_SECONDS * rate;
-		if (!this.transfers.isEmpty() && (!isShort || this.transfers.size() >= TRANSFERS_MAX)) {
+		if (!this.transfers.isEmpty() && (!isShort || this.transfers.size() >= MAX_TRANSFERS)) {
 			return false;
 		}
 		this.transfers.add(transfer);

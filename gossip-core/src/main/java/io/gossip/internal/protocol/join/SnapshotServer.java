@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotServer {
 
 	/** The maximum number of requests that wait for an answer. */
-	private static final int QUESTIONS_MAX = 4096;
+	private static final int MAX_QUESTIONS = 4096;
 
 	private static final int ANSWERS_PER_STEP = 32;
 
@@ -57,13 +57,13 @@ public final class SnapshotServer {
 	 */
 	private static final int MEMBERS_PER_MISSING = 64;
 
-	private static final int FRAME_BYTES_MAX = 16 * 1024;
+	private static final int MAX_FRAME_BYTES = 16 * 1024;
 
 	/** The frames of a {@linkplain SnapshotTransfer#pace paced} share are smaller. */
-	private static final int PACED_FRAME_BYTES_MAX = 4 * 1024;
+	private static final int MAX_PACED_FRAME_BYTES = 4 * 1024;
 
 	/** The maximum size of a member table that is sent as a whole and not in shares. */
-	private static final long WHOLE_BYTES_MAX = 32 * 1024;
+	private static final long MAX_WHOLE_BYTES = 32 * 1024;
 
 	private static final long SHARE_BYTES = 8 * 1024;
 
@@ -164,7 +164,7 @@ public final class SnapshotServer {
 	 */
 	public void ask(long nowNanos, JoinRequest question) {
 		int place = placeOf(question);
-		if (place == this.questions.size() && place == QUESTIONS_MAX) {
+		if (place == this.questions.size() && place == MAX_QUESTIONS) {
 			this.node.drop(DropReason.SNAPSHOTS_LIMIT);
 			return;
 		}
@@ -258,7 +258,7 @@ public final class SnapshotServer {
 		// A helper that has sent no snapshot yet may underestimate the records by far.
 		long shareBytes = Math.max(bytes / share.count(), isPaced ? SHARE_BYTES : 0);
 		SnapshotTransfer transfer = new SnapshotTransfer(question, share, shareBytes,
-				bytesPerSecondMin(nowNanos, shareBytes));
+				minBytesPerSecond(nowNanos, shareBytes));
 		if (isPaced) {
 			transfer.pace(nowNanos, known);
 		}
@@ -268,7 +268,7 @@ public final class SnapshotServer {
 	}
 
 	/** Returns how many bytes of a snapshot to send per second, even beyond the limit. */
-	private double bytesPerSecondMin(long nowNanos, long bytes) {
+	private double minBytesPerSecond(long nowNanos, long bytes) {
 		double usual = (double) bytes;
 		return this.budgets.isColdStart(nowNanos)
 				? Math.max(usual, this.bytesPerSecond / (double) HELPER_PART_IN_COLD_START) : usual;
@@ -282,12 +282,12 @@ public final class SnapshotServer {
 	 */
 	private SnapshotShare shareOf(long nowNanos, long bytes) {
 		boolean isSteadyState = this.node.phase() == NodePhase.JOINED && !this.budgets.isForming(nowNanos);
-		if (!isSteadyState || bytes <= WHOLE_BYTES_MAX) {
+		if (!isSteadyState || bytes <= MAX_WHOLE_BYTES) {
 			return SnapshotShare.WHOLE;
 		}
 		// Choose a random share, so that joiners learn of different members. Otherwise,
 		// they would all ask the same members for the other shares.
-		int count = (int) Math.min(bytes / SHARE_BYTES, SnapshotShare.COUNT_MAX);
+		int count = (int) Math.min(bytes / SHARE_BYTES, SnapshotShare.MAX_COUNT);
 		return new SnapshotShare(this.node.random().nextInt(count), count);
 	}
 
@@ -400,8 +400,8 @@ public final class SnapshotServer {
 			transfer.joinerTold = true;
 		}
 		int slot = transfer.cursor;
-		int bytesMax = transfer.isPaced() ? PACED_FRAME_BYTES_MAX : FRAME_BYTES_MAX;
-		while (slot < this.table.slots() && packet.length() < bytesMax) {
+		int maxBytes = transfer.isPaced() ? MAX_PACED_FRAME_BYTES : MAX_FRAME_BYTES;
+		while (slot < this.table.slots() && packet.length() < maxBytes) {
 			boolean isWanted = this.table.isLive(slot) && transfer.share.includes(this.table.id(slot))
 					&& this.table.id(slot) != transfer.question.joiner();
 			if (isWanted && !this.outbox.record(nowNanos, slot)) {

@@ -6,10 +6,10 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
 final class SnapshotTransfer {
 
 	/** Leaves time for the network within {@link MissingSnapshotParts#PATIENCE_NANOS}. */
-	private static final long PACED_GAP_NANOS_MAX = 300_000_000L;
+	private static final long MAX_PACED_GAP_NANOS = 300_000_000L;
 
 	/** Half of the time after which a joiner gives up an attempt by default. */
-	private static final long PACED_NANOS_MAX = 1_500_000_000L;
+	private static final long MAX_PACED_NANOS = 1_500_000_000L;
 
 	final JoinRequest question;
 
@@ -23,7 +23,7 @@ final class SnapshotTransfer {
 	 * The minimum number of bytes to send per second. If the maximum traffic of snapshots
 	 * is lower, it is raised.
 	 */
-	final double bytesPerSecondMin;
+	final double minBytesPerSecond;
 
 	/** The next slot of the member table to send. */
 	int cursor;
@@ -46,11 +46,11 @@ final class SnapshotTransfer {
 	/** The number of records that a paced share should have, or 0 if it is not paced. */
 	private double expectedRecords;
 
-	SnapshotTransfer(JoinRequest question, SnapshotShare share, long bytes, double bytesPerSecondMin) {
+	SnapshotTransfer(JoinRequest question, SnapshotShare share, long bytes, double minBytesPerSecond) {
 		this.question = question;
 		this.share = share;
 		this.bytes = bytes;
-		this.bytesPerSecondMin = bytesPerSecondMin;
+		this.minBytesPerSecond = minBytesPerSecond;
 	}
 
 	/**
@@ -71,9 +71,9 @@ final class SnapshotTransfer {
 	/** Returns how much longer the next frame of a paced share may wait. */
 	long nanosUntilDue(long nowNanos) {
 		double progress = Math.min(this.records / this.expectedRecords, 1);
-		long onScheduleNanos = this.pacedSinceNanos + (long) (progress * (PACED_NANOS_MAX - PACED_GAP_NANOS_MAX));
+		long onScheduleNanos = this.pacedSinceNanos + (long) (progress * (MAX_PACED_NANOS - MAX_PACED_GAP_NANOS));
 		long waitedNanos = Math.max(nowNanos - this.sentNanos, nowNanos - onScheduleNanos);
-		return Math.max(PACED_GAP_NANOS_MAX - waitedNanos, 0);
+		return Math.max(MAX_PACED_GAP_NANOS - waitedNanos, 0);
 	}
 
 }

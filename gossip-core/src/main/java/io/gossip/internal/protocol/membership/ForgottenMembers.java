@@ -13,9 +13,9 @@ import java.util.TreeSet;
  */
 public final class ForgottenMembers {
 
-	private static final int CAPACITY_MIN = 2048;
+	private static final int MIN_CAPACITY = 2048;
 
-	private static final int CAPACITY_MAX = 32_768;
+	private static final int MAX_CAPACITY = 32_768;
 
 	private final int capacity;
 
@@ -30,7 +30,7 @@ public final class ForgottenMembers {
 	 * 32,768, that limit is used instead
 	 */
 	public ForgottenMembers(int capacity) {
-		this.capacity = Math.min(Math.max(capacity, CAPACITY_MIN), CAPACITY_MAX);
+		this.capacity = Math.min(Math.max(capacity, MIN_CAPACITY), MAX_CAPACITY);
 	}
 
 	/**

@@ -59,7 +59,7 @@ public final class LocalIncarnation {
 		if (claimed < own) {
 			return own;
 		}
-		return (claimed < WireLimits.VERSION_MAX) ? claimed + 1 : FIRST;
+		return (claimed < WireLimits.MAX_VERSION) ? claimed + 1 : FIRST;
 	}
 
 }

@@ -74,7 +74,7 @@ public final class MemberTimes {
 	private int ageMillis(long nowNanos, int madeMillis) {
 		// A negative difference means that the age exceeds 24 days, so read it as
 		// unsigned.
-		return (int) Math.min(Integer.toUnsignedLong(millis(nowNanos) - madeMillis), WireLimits.AGE_MILLIS_MAX);
+		return (int) Math.min(Integer.toUnsignedLong(millis(nowNanos) - madeMillis), WireLimits.MAX_AGE_MILLIS);
 	}
 
 	/** Returns the time since this node started, or 0 if it has not started. */

@@ -453,7 +453,7 @@ public final class MembershipTable {
 		if (stateCode(slot) <= MemberState.SUSPECT.ordinal()) {
 			int zone = zone(slot);
 			if (zone >= this.liveByZone.length) {
-				this.liveByZone = Arrays.copyOf(this.liveByZone, ZoneIndex.ZONES_MAX + 1);
+				this.liveByZone = Arrays.copyOf(this.liveByZone, ZoneIndex.MAX_ZONES + 1);
 			}
 			this.liveByZone[zone] += difference;
 		}

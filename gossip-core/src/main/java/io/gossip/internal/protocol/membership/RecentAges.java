@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentAges {
 
-	private static final int AGES_MAX = 256;
+	private static final int MAX_AGES = 256;
 
-	private final long[] nanos = new long[AGES_MAX];
+	private final long[] nanos = new long[MAX_AGES];
 
 	private int next;
 
@@ -23,8 +23,8 @@ public final class RecentAges {
 	/** Records the age of an update that has just arrived. */
 	public void add(long ageNanos) {
 		this.nanos[this.next] = ageNanos;
-		this.next = (this.next + 1) % AGES_MAX;
-		this.size = Math.min(this.size + 1, AGES_MAX);
+		this.next = (this.next + 1) % MAX_AGES;
+		this.size = Math.min(this.size + 1, MAX_AGES);
 	}
 
 	/**

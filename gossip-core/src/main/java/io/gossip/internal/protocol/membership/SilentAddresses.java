@@ -12,7 +12,7 @@ import io.gossip.Address;
  * long tolerated pause for them.
  *
  * <p>
- * After {@value #ATTEMPTS_MAX} unanswered pings or failed connections, an address is
+ * After {@value #MAX_ATTEMPTS} unanswered pings or failed connections, an address is
  * <em>silent</em>, and gets nothing for a second. That pause doubles after every two
  * further attempts, until a packet of the member arrives. A rumor about the member only
  * ends the current pause, because one forged rumor reaches all nodes. The states of
@@ -21,12 +21,12 @@ import io.gossip.Address;
 public final class SilentAddresses {
 
 	/** A member that loses half of all packets answers one of these 99 times in 100. */
-	private static final int ATTEMPTS_MAX = 16;
+	private static final int MAX_ATTEMPTS = 16;
 
 	private static final long INITIAL_BACKOFF_NANOS = 1_000_000_000L;
 
 	/** The longest pause is about twelve days. */
-	private static final int DOUBLINGS_MAX = 20;
+	private static final int MAX_DOUBLINGS = 20;
 
 	private final MembershipTable table;
 
@@ -62,7 +62,7 @@ public final class SilentAddresses {
 	 */
 	void onAddressGone(Address address) {
 		Attempts attempts = this.unanswered.get(address);
-		if (attempts != null && (attempts.count < ATTEMPTS_MAX || !isInUse(address))) {
+		if (attempts != null && (attempts.count < MAX_ATTEMPTS || !isInUse(address))) {
 			this.unanswered.remove(address);
 		}
 	}
@@ -125,9 +125,9 @@ public final class SilentAddresses {
 		if (attempts == null || attempts.silentUntilNanos - this.nowNanos > 0) {
 			return;
 		}
-		int excess = ++attempts.count - ATTEMPTS_MAX;
+		int excess = ++attempts.count - MAX_ATTEMPTS;
 		if (excess >= 0 && excess % 2 == 0) {
-			attempts.silentUntilNanos = this.nowNanos + (INITIAL_BACKOFF_NANOS << Math.min(excess / 2, DOUBLINGS_MAX));
+			attempts.silentUntilNanos = this.nowNanos + (INITIAL_BACKOFF_NANOS << Math.min(excess / 2, MAX_DOUBLINGS));
 			this.backoffsEndNanos += Math.max(attempts.silentUntilNanos - this.backoffsEndNanos, 0);
 		}
 	}

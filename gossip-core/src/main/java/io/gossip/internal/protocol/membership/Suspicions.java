@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Suspicions {
 
 	/** The maximum number of accusers to store: the first one and eight confirmations. */
-	private static final int ACCUSERS_MAX = 9;
+	private static final int MAX_ACCUSERS = 9;
 
 	/**
 	 * The answer to a ping spreads this many times faster than it takes all nodes to end
@@ -303,7 +303,7 @@ public final class Suspicions {
 
 		private final int expected;
 
-		private final long[] accusers = new long[ACCUSERS_MAX];
+		private final long[] accusers = new long[MAX_ACCUSERS];
 
 		private int accuserCount = 1;
 

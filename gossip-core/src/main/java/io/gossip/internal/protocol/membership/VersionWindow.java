@@ -10,14 +10,14 @@ package io.gossip.internal.protocol.membership;
 public final class VersionWindow {
 
 	/** A member that changes once per second needs twelve days for this distance. */
-	public static final int DISTANCE_MAX = 1 << 20;
+	public static final int MAX_DISTANCE = 1 << 20;
 
 	private VersionWindow() {
 	}
 
 	/** Returns whether two versions are too far apart to be compared. */
 	public static boolean isFar(int version, int held) {
-		return Math.abs(version - held) > DISTANCE_MAX;
+		return Math.abs(version - held) > MAX_DISTANCE;
 	}
 
 }

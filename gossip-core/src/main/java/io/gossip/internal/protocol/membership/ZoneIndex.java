@@ -19,7 +19,7 @@ public final class ZoneIndex {
 	public static final int NONE = 0;
 
 	/** The maximum number of zones, so that invented zones cannot fill the memory. */
-	public static final int ZONES_MAX = 255;
+	public static final int MAX_ZONES = 255;
 
 	private @Nullable Zone[] zones = new Zone[4];
 
@@ -96,7 +96,7 @@ public final class ZoneIndex {
 	}
 
 	boolean isFull() {
-		return this.used == ZONES_MAX;
+		return this.used == MAX_ZONES;
 	}
 
 	/** Returns whether a zone has no number because there are too many zones. */

@@ -25,7 +25,7 @@ public final class RingNeighbours {
 	public static final int NO_RING = -1;
 
 	/** The maximum number of rings. */
-	public static final int RINGS_MAX = 16;
+	public static final int MAX_RINGS = 16;
 
 	/** The slot of this node in the member table. */
 	private static final int OWN_SLOT = 0;
@@ -60,7 +60,7 @@ public final class RingNeighbours {
 	 * @param reachable tells whether this node should send updates to the member in a
 	 * slot
 	 * @param selfId the identity of this node
-	 * @param rings the number of rings for updates, 0 to {@value #RINGS_MAX}
+	 * @param rings the number of rings for updates, 0 to {@value #MAX_RINGS}
 	 * @param observerRings the number of rings in which this node regularly probes its
 	 * successor
 	 */

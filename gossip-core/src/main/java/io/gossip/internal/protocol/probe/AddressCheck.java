@@ -28,7 +28,7 @@ public final class AddressCheck {
 	private static final int LOST_CALLS = 4;
 
 	/** A check in which nobody confirms a call ends without a result. */
-	private static final int REQUESTS_MAX = 16;
+	private static final int MAX_REQUESTS = 16;
 
 	/** An unreachable address is checked again after this many intervals. */
 	private static final int RECHECK_INTERVALS = 10;
@@ -37,7 +37,7 @@ public final class AddressCheck {
 	 * Requests follow the probe interval up to this limit, with which the next check ends
 	 * before the warning of the last one expires.
 	 */
-	private static final long INTERVAL_NANOS_MAX = 3_000_000_000L;
+	private static final long MAX_INTERVAL_NANOS = 3_000_000_000L;
 
 	private static final int CALLS_PER_SECOND = 50;
 
@@ -88,7 +88,7 @@ public final class AddressCheck {
 		this.paths = paths;
 		this.sequence = firstSequence;
 		this.timer = node.timer(Timer.Kind.ADDRESS, this::onTimer);
-		this.intervalNanos = Math.min(node.config().get(Settings.PROBE_INTERVAL).toNanos(), INTERVAL_NANOS_MAX);
+		this.intervalNanos = Math.min(node.config().get(Settings.PROBE_INTERVAL).toNanos(), MAX_INTERVAL_NANOS);
 	}
 
 	/**
@@ -142,7 +142,7 @@ public final class AddressCheck {
 		}
 		this.caller = peer;
 		this.seenAt = null;
-		if (this.requests++ == REQUESTS_MAX) {
+		if (this.requests++ == MAX_REQUESTS) {
 			return;
 		}
 		if (peer != null) {

@@ -38,7 +38,7 @@ public final class ConnectionChecks {
 	/** More than a segment even where the local link has jumbo frames. */
 	private static final int PADDING_BYTES = 10_000;
 
-	private static final int CHECKS_MAX = 16;
+	private static final int MAX_CHECKS = 16;
 
 	private final NodeContext node;
 
@@ -76,7 +76,7 @@ public final class ConnectionChecks {
 	/** Begins a check if the address of a failed connection is that of a member. */
 	public void onFailure(long nowNanos, Address to, UnreachableReason why) {
 		if (why == UnreachableReason.OVERLOAD || why == UnreachableReason.REPLACED
-				|| this.node.phase() != NodePhase.JOINED || this.checks.size() == CHECKS_MAX) {
+				|| this.node.phase() != NodePhase.JOINED || this.checks.size() == MAX_CHECKS) {
 			return;
 		}
 		int slot = this.table.findAt(to, (each) -> each != MembershipTable.SELF && this.table.isLive(each));

@@ -47,7 +47,7 @@ public final class FailureDetector {
 	 * the connection of a killed process, and the second may reach its port before that
 	 * closes too.
 	 */
-	private static final int CONNECTION_PINGS_MAX = 3;
+	private static final int MAX_CONNECTION_PINGS = 3;
 
 	private final MembershipTable table;
 
@@ -165,7 +165,7 @@ public final class FailureDetector {
 		round.startId = this.table.startId(slot);
 		round.intervalsLeft = this.history.maxSilentIntervals(silentIntervals,
 				this.actions.timeoutMultiplier(nowNanos, slot));
-		this.nextSequence += ProbeRound.PINGS_MAX;
+		this.nextSequence += ProbeRound.MAX_PINGS;
 		round.dueNanos = nowNanos + timeoutNanos(slot);
 		this.actions.sendPing(nowNanos, slot, round.sequence, ProbePlan.ring(place));
 	}
@@ -235,7 +235,7 @@ public final class FailureDetector {
 					round.dueNanos = (answered - round.endNanos < 0) ? answered : round.endNanos;
 				}
 			}
-			else if (isLost && round.connectionPings < CONNECTION_PINGS_MAX) {
+			else if (isLost && round.connectionPings < MAX_CONNECTION_PINGS) {
 				round.connectionPings++;
 				this.actions.sendConnectionPing(nowNanos, round.slot, round.sequence);
 			}
@@ -361,7 +361,7 @@ public final class FailureDetector {
 		if (round.repeats == 0) {
 			round.repeatedNanos = nowNanos;
 		}
-		round.repeats = Math.min(round.repeats + 1, ProbeRound.PINGS_MAX - 1);
+		round.repeats = Math.min(round.repeats + 1, ProbeRound.MAX_PINGS - 1);
 		this.actions.sendPing(nowNanos, round.slot, round.sequence + round.repeats, RingNeighbours.NO_RING);
 	}
 

@@ -7,7 +7,7 @@ import io.gossip.config.Settings;
  * Tells whether this process is too busy to take part: it handles packets so late that
  * the others have probably declared it failed by then. The sign is a timer that stays
  * overdue. After that, the process must keep up for as long as it was too busy, but at
- * most for {@link #RECOVERY_NANOS_MAX}. Otherwise it would come back, get more packets
+ * most for {@link #MAX_RECOVERY_NANOS}. Otherwise it would come back, get more packets
  * and fail again.
  */
 public final class OverloadDetector {
@@ -19,7 +19,7 @@ public final class OverloadDetector {
 	private static final long CATCHING_UP_NANOS = 250_000_000L;
 
 	/** The maximum time for which a process must keep up. */
-	private static final long RECOVERY_NANOS_MAX = 8_000_000_000L;
+	private static final long MAX_RECOVERY_NANOS = 8_000_000_000L;
 
 	private final long limitNanos;
 
@@ -63,7 +63,7 @@ public final class OverloadDetector {
 			this.isLate = true;
 		}
 		else if (this.isLate) {
-			this.isLate = nowNanos - this.lateUntilNanos < Math.min(lateNanos(), RECOVERY_NANOS_MAX);
+			this.isLate = nowNanos - this.lateUntilNanos < Math.min(lateNanos(), MAX_RECOVERY_NANOS);
 		}
 	}
 

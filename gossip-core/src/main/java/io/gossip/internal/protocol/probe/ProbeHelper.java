@@ -19,7 +19,7 @@ import io.gossip.internal.protocol.send.PeerExchange;
  */
 public final class ProbeHelper {
 
-	private static final int PROBES_MAX = 64;
+	private static final int MAX_PROBES = 64;
 
 	private final NodeContext node;
 
@@ -31,13 +31,13 @@ public final class ProbeHelper {
 
 	private final Outbox outbox;
 
-	private final RelayedProbes probes = new RelayedProbes(PROBES_MAX);
+	private final RelayedProbes probes = new RelayedProbes(MAX_PROBES);
 
 	/**
 	 * The maximum time that a request can tell this node to wait. No prober waits longer:
 	 * this is the probe interval of a prober with the worst local health.
 	 */
-	private final long budgetNanosMax;
+	private final long maxBudgetNanos;
 
 	private final Timer timer;
 
@@ -48,7 +48,7 @@ public final class ProbeHelper {
 		this.detector = detector;
 		this.peers = peers;
 		this.outbox = outbox;
-		this.budgetNanosMax = node.config().get(Settings.PROBE_INTERVAL).toNanos()
+		this.maxBudgetNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos()
 				* (node.config().get(AdvancedSettings.MAX_LOCAL_HEALTH) + 1);
 		this.timer = node.timer(Timer.Kind.HELP, this::onTimer);
 	}
@@ -65,7 +65,7 @@ public final class ProbeHelper {
 			// packets to any address.
 			return;
 		}
-		long budgetNanos = Math.min(budgetMillis * 1_000_000L, this.budgetNanosMax);
+		long budgetNanos = Math.min(budgetMillis * 1_000_000L, this.maxBudgetNanos);
 		if (this.probes.begin(nowNanos, prober, from, sequence, own, target, budgetNanos) == RelayedProbes.NONE) {
 			this.node.drop(DropReason.RELAYS_LIMIT);
 			return;

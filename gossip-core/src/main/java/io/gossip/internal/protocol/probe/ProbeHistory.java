@@ -26,10 +26,10 @@ final class ProbeHistory {
 	private static final int LOSSY_INTERVALS = 12;
 
 	/** The minimum number of intervals that {@link #maxSilentIntervals} returns. */
-	private static final int INTERVALS_MIN = 2;
+	private static final int MIN_INTERVALS = 2;
 
 	/** The maximum number of intervals that {@link #maxSilentIntervals} returns. */
-	private static final int INTERVALS_MAX = 32;
+	private static final int MAX_INTERVALS = 32;
 
 	/**
 	 * A probe without an answer in time counts until this many other probes are answered.
@@ -106,15 +106,15 @@ final class ProbeHistory {
 	 * @param times a factor for a member that is often suspected wrongly
 	 */
 	int maxSilentIntervals(int usualIntervals, int times) {
-		int lossyIntervals = INTERVALS_MIN + (int) (LOSSY_INTERVALS * this.lostShare * this.lostShare);
-		return Math.min(Math.max(usualIntervals, lossyIntervals) * times, INTERVALS_MAX);
+		int lossyIntervals = MIN_INTERVALS + (int) (LOSSY_INTERVALS * this.lostShare * this.lostShare);
+		return Math.min(Math.max(usualIntervals, lossyIntervals) * times, MAX_INTERVALS);
 	}
 
 	/**
 	 * Returns how many helpers to ask, which is more if their packets may get lost too.
 	 */
 	int helpers(int usual) {
-		return Math.min((int) (usual * (1 + LOSSY_HELPERS * this.lostShare)), ProbeRound.HELPERS_MAX);
+		return Math.min((int) (usual * (1 + LOSSY_HELPERS * this.lostShare)), ProbeRound.MAX_HELPERS);
 	}
 
 }

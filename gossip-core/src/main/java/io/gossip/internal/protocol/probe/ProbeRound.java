@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
 /** One probe of a member, from the ping to the answer or the accusation. */
 final class ProbeRound {
 
-	static final int HELPERS_MAX = 16;
+	static final int MAX_HELPERS = 16;
 
 	/**
 	 * The number of sequence numbers that a probe reserves, one for each of its pings.
 	 */
-	static final int PINGS_MAX = 64;
+	static final int MAX_PINGS = 64;
 
-	final int[] helpers = new int[HELPERS_MAX];
+	final int[] helpers = new int[MAX_HELPERS];
 
-	final long[] helperIds = new long[HELPERS_MAX];
+	final long[] helperIds = new long[MAX_HELPERS];
 
 	int slot;
 

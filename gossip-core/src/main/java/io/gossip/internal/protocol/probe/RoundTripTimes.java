@@ -42,7 +42,7 @@ public final class RoundTripTimes {
 	/** Records the round trip of an answered ping. */
 	public void onRoundTrip(int zone, long nanos) {
 		if (zone >= this.paths.length) {
-			this.paths = Arrays.copyOf(this.paths, Math.min(2 * zone, ZoneIndex.ZONES_MAX) + 1);
+			this.paths = Arrays.copyOf(this.paths, Math.min(2 * zone, ZoneIndex.MAX_ZONES) + 1);
 		}
 		Path path = this.paths[zone];
 		if (path == null) {

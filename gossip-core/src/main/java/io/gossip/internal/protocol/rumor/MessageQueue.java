@@ -20,7 +20,7 @@ public final class MessageQueue {
 
 	private final int capacity;
 
-	private final int perOriginMax;
+	private final int maxPerOrigin;
 
 	private final int maxSends;
 
@@ -37,7 +37,7 @@ public final class MessageQueue {
 	 */
 	public MessageQueue(int capacity, int maxSends) {
 		this.capacity = capacity;
-		this.perOriginMax = Math.max(1, capacity / 4);
+		this.maxPerOrigin = Math.max(1, capacity / 4);
 		this.maxSends = maxSends;
 	}
 
@@ -61,7 +61,7 @@ public final class MessageQueue {
 				mostSent = entry;
 			}
 		}
-		if (ofOrigin >= this.perOriginMax || this.maxSends == 0) {
+		if (ofOrigin >= this.maxPerOrigin || this.maxSends == 0) {
 			return false;
 		}
 		if (size() == this.capacity && !this.entries.remove(mostSent)) {

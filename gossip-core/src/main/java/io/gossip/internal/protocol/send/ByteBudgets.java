@@ -30,13 +30,13 @@ public final class ByteBudgets {
 	 * Each budget allows at least this many bytes to be sent at once. With fewer, each
 	 * sync would stop after its first packets, and never finish.
 	 */
-	private static final double BURST_BYTES_MIN = 4096;
+	private static final double MIN_BURST_BYTES = 4096;
 
 	/**
 	 * Each budget allows at least this many datagrams of the maximum size to be sent at
-	 * once. This matters only if that is more than {@link #BURST_BYTES_MIN}.
+	 * once. This matters only if that is more than {@link #MIN_BURST_BYTES}.
 	 */
-	private static final double BURST_DATAGRAMS_MIN = 3;
+	private static final double MIN_BURST_DATAGRAMS = 3;
 
 	/** The maximum share of the budget for updates that probes can take. */
 	private static final double LENT_SHARE = 0.5;
@@ -58,7 +58,7 @@ public final class ByteBudgets {
 	 */
 	private final int overheadBytes;
 
-	private final double burstBytesMin;
+	private final double minBurstBytes;
 
 	private final int rumorBytesPerSecond;
 
@@ -86,8 +86,8 @@ public final class ByteBudgets {
 		this.overheadBytes = HEADER_BYTES + (config.isEncrypted() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
 		this.rumorBytesPerSecond = config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC);
 		this.bulkBytesPerSecond = config.get(AdvancedSettings.MAX_SYNC_TRAFFIC);
-		this.burstBytesMin = Math.max(BURST_BYTES_MIN,
-				BURST_DATAGRAMS_MIN * config.get(AdvancedSettings.MAX_DATAGRAM_SIZE));
+		this.minBurstBytes = Math.max(MIN_BURST_BYTES,
+				MIN_BURST_DATAGRAMS * config.get(AdvancedSettings.MAX_DATAGRAM_SIZE));
 		double messageRate = (double) AdvancedSettings.MESSAGES_FACTOR * this.rumorBytesPerSecond;
 		this.rumors = new TokenBucket(this.rumorBytesPerSecond, burstBytes(this.rumorBytesPerSecond));
 		double lentRate = LENT_SHARE * this.rumorBytesPerSecond;
@@ -98,7 +98,7 @@ public final class ByteBudgets {
 	}
 
 	private double burstBytes(double bytesPerSecond) {
-		return Math.max(bytesPerSecond * BURST_SECONDS, this.burstBytesMin);
+		return Math.max(bytesPerSecond * BURST_SECONDS, this.minBurstBytes);
 	}
 
 	/** Records whether the send queue of the driver, which owns the sockets, has room. */

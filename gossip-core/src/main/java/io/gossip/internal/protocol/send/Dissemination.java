@@ -41,14 +41,14 @@ public final class Dissemination {
 
 	private final ZoneChoice zoneChoice;
 
-	private final int[] peers = new int[2 * RingNeighbours.RINGS_MAX];
+	private final int[] peers = new int[2 * RingNeighbours.MAX_RINGS];
 
 	/**
 	 * For each piggyback: the number of new messages that the last push could not send,
 	 * for example because the byte budget was used up. No push is planned only for them.
 	 * They wait for the gossip timer.
 	 */
-	private final int[] unpushed = new int[Outbox.PIGGYBACKS_MAX];
+	private final int[] unpushed = new int[Outbox.MAX_PIGGYBACKS];
 
 	/**
 	 * @param isSlow returns whether the member in a slot answers late

@@ -20,7 +20,7 @@ public final class MemberMessages {
 	 * The maximum number of unreachable zones that a packet names. The receiver finds any
 	 * others by its own probes.
 	 */
-	private static final int ZONES_MAX = 16;
+	private static final int MAX_ZONES = 16;
 
 	private final MembershipTable table;
 
@@ -66,7 +66,7 @@ public final class MemberMessages {
 		// Rounded down, so that the silence does not grow with each hop.
 		long silentMillis = (nowNanos - this.suspicions.silentSinceNanos(slot)) / 1_000_000;
 		return this.encoder.accusation(this.table.id(slot), this.table.incarnation(slot), this.table.startId(slot),
-				ageMillis, accuser, (int) Math.min(Math.max(silentMillis, 0), WireLimits.AGE_MILLIS_MAX),
+				ageMillis, accuser, (int) Math.min(Math.max(silentMillis, 0), WireLimits.MAX_AGE_MILLIS),
 				this.suspicions.hasCrashed(slot));
 	}
 
@@ -98,7 +98,7 @@ public final class MemberMessages {
 	}
 
 	boolean fitsDatagram(Member member) {
-		return PacketEncoder.recordLengthMax(member) <= this.roomBytes;
+		return PacketEncoder.maxRecordLength(member) <= this.roomBytes;
 	}
 
 	/** Sets how many bytes of messages a datagram has room for. */
@@ -120,7 +120,7 @@ public final class MemberMessages {
 		if (this.zones.isEmpty()) {
 			return;
 		}
-		for (int zone = 1, told = 0; zone <= this.table.zones().count() && told < ZONES_MAX; zone++) {
+		for (int zone = 1, told = 0; zone <= this.table.zones().count() && told < MAX_ZONES; zone++) {
 			if (this.zones.contains(zone)) {
 				this.encoder.zoneUnreachable(this.table.zones().hash(zone));
 				told++;

@@ -29,20 +29,20 @@ public class Outbox {
 	 * The maximum number of {@link Piggyback piggybacks}, which are kinds of messages.
 	 * Bit masks have one bit for each piggyback.
 	 */
-	static final int PIGGYBACKS_MAX = 16;
+	static final int MAX_PIGGYBACKS = 16;
 
 	/**
 	 * The maximum length of a packet header, rounded up. With a view hash, a header has
 	 * up to 43 bytes.
 	 */
-	private static final int HEADER_BYTES_MAX = 48;
+	private static final int MAX_HEADER_BYTES = 48;
 
 	/**
 	 * The maximum size of a datagram that repairs a difference between two tables. Every
 	 * IPv4 host must accept this size (RFC 1122), so these datagrams arrive even where
 	 * larger ones are lost.
 	 */
-	private static final int REPAIR_BYTES_MAX = 548;
+	private static final int MAX_REPAIR_BYTES = 548;
 
 	private final NodeContext node;
 
@@ -67,7 +67,7 @@ public class Outbox {
 	/**
 	 * For each piggyback: the number of bytes that it has added to the current packet.
 	 */
-	private final int[] written = new int[PIGGYBACKS_MAX];
+	private final int[] written = new int[MAX_PIGGYBACKS];
 
 	/**
 	 * The position of the piggyback that may fill a packet first. If several piggybacks
@@ -105,7 +105,7 @@ public class Outbox {
 		this.versions = versions;
 		this.encryptionBytes = (node.config().find(Settings.KEY).isPresent() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
 		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.encryptionBytes;
-		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
+		members.roomBytes(this.datagramBytes - MAX_HEADER_BYTES);
 		add(updates);
 	}
 
@@ -118,8 +118,8 @@ public class Outbox {
 		if (this.piggybacks.contains(piggyback)) {
 			return;
 		}
-		if (this.piggybacks.size() == PIGGYBACKS_MAX) {
-			throw new IllegalStateException("there are " + PIGGYBACKS_MAX + " piggybacks already");
+		if (this.piggybacks.size() == MAX_PIGGYBACKS) {
+			throw new IllegalStateException("there are " + MAX_PIGGYBACKS + " piggybacks already");
 		}
 		this.piggybacks.add(piggyback);
 	}
@@ -203,7 +203,7 @@ public class Outbox {
 	}
 
 	private int repairBytes() {
-		return Math.min(datagramBytes(), REPAIR_BYTES_MAX - this.encryptionBytes);
+		return Math.min(datagramBytes(), MAX_REPAIR_BYTES - this.encryptionBytes);
 	}
 
 	/**
@@ -488,7 +488,7 @@ public class Outbox {
 	 */
 	public void sendRecord(long nowNanos, Address to, long destination, int slot, boolean isSecondHand) {
 		Member member = this.table.member(slot);
-		boolean fits = PacketEncoder.recordLengthMax(member) <= repairBytes() - HEADER_BYTES_MAX;
+		boolean fits = PacketEncoder.maxRecordLength(member) <= repairBytes() - MAX_HEADER_BYTES;
 		PacketEncoder packet = fits ? beginRepair(destination) : beginFrame(destination);
 		if (isSecondHand) {
 			packet.markSecondHand();

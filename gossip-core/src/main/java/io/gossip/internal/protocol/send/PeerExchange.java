@@ -45,7 +45,7 @@ public final class PeerExchange {
 	 * In a cluster of at most this many live members, a suspicion needs no confirmation
 	 * by others.
 	 */
-	private static final int SMALL_MEMBERS_MAX = 3;
+	private static final int MAX_SMALL_MEMBERS = 3;
 
 	/** About this many members ping a suspect when all have the same reason to. */
 	private static final int ASKERS = 64;
@@ -345,7 +345,7 @@ public final class PeerExchange {
 		// A deduced failure is one that this node assumed because many members fell
 		// silent at once. The table then has few live members, but the cluster may have
 		// many.
-		return this.table.liveCount() > SMALL_MEMBERS_MAX || this.zones.isAnyDeduced();
+		return this.table.liveCount() > MAX_SMALL_MEMBERS || this.zones.isAnyDeduced();
 	}
 
 	/**
@@ -401,7 +401,7 @@ public final class PeerExchange {
 		MembershipTable table = this.table;
 		int heardAgoMillis = this.times.millis(nowNanos) - table.heardMillis(slot);
 		PacketEncoder packet = this.outbox.begin(asker);
-		packet.witness(table.id(slot), Math.min(Math.max(heardAgoMillis, 0), WireLimits.AGE_MILLIS_MAX));
+		packet.witness(table.id(slot), Math.min(Math.max(heardAgoMillis, 0), WireLimits.MAX_AGE_MILLIS));
 		this.outbox.liveness(nowNanos, slot);
 		this.outbox.send(to, TrafficClass.PROBE);
 	}

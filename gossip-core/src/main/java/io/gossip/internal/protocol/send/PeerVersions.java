@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerVersions {
 
 	/** Beyond this number, a peer may cost one more version notice. */
-	private static final int OVERRIDES_MAX = 256;
+	private static final int MAX_OVERRIDES = 256;
 
 	private final VersionRange own;
 
@@ -55,7 +55,7 @@ public final class PeerVersions {
 		if (observed != null && observed.outdatedInstance == instanceIn(record)) {
 			return observed.version;
 		}
-		return (record != null) ? this.own.closestTo(record.protocolMax()) : this.forStrangers;
+		return (record != null) ? this.own.closestTo(record.maxProtocol()) : this.forStrangers;
 	}
 
 	/** Records the version of a packet that a process has sent. */
@@ -67,13 +67,13 @@ public final class PeerVersions {
 		if (record == null || record.startId() != startId) {
 			override(peer, version);
 		}
-		else if (!this.overrides.isEmpty() && version == this.own.closestTo(record.protocolMax())) {
+		else if (!this.overrides.isEmpty() && version == this.own.closestTo(record.maxProtocol())) {
 			this.overrides.remove(peer);
 		}
 	}
 
 	private void override(long peer, int version) {
-		if (this.overrides.size() == OVERRIDES_MAX) {
+		if (this.overrides.size() == MAX_OVERRIDES) {
 			this.overrides.pollFirstEntry();
 		}
 		this.overrides.put(peer, new Observed(instanceIn(recordOf(peer)), version));

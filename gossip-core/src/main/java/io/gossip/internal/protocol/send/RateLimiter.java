@@ -23,11 +23,11 @@ public final class RateLimiter {
 	/**
 	 * Creates a limiter.
 	 * @param intervalNanos the minimum time between two actions for one member
-	 * @param perSecondMax the maximum number of actions per second for all members
+	 * @param maxPerSecond the maximum number of actions per second for all members
 	 */
-	public RateLimiter(long intervalNanos, int perSecondMax) {
+	public RateLimiter(long intervalNanos, int maxPerSecond) {
 		this.intervalNanos = intervalNanos;
-		this.inAll = new TokenBucket(perSecondMax, perSecondMax);
+		this.inAll = new TokenBucket(maxPerSecond, maxPerSecond);
 	}
 
 	/**

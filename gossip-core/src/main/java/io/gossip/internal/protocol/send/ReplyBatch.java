@@ -12,7 +12,7 @@ public final class ReplyBatch {
 	 * The maximum number of replies to one packet. Further replies are dropped. The next
 	 * sync repairs the differences that remain.
 	 */
-	private static final int ITEMS_MAX = 1024;
+	private static final int MAX_ITEMS = 1024;
 
 	private Kind[] kinds = new Kind[16];
 
@@ -26,7 +26,7 @@ public final class ReplyBatch {
 	 * @return whether there was room for it
 	 */
 	public boolean add(Kind kind, long value) {
-		if (this.size == ITEMS_MAX) {
+		if (this.size == MAX_ITEMS) {
 			return false;
 		}
 		if (this.size == this.kinds.length) {

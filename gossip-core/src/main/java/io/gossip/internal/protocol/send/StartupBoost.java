@@ -30,7 +30,7 @@ final class StartupBoost {
 	private static final double MANY_SHARE = 0.02;
 
 	/** If fewer members than this have just started, the budgets stay as they are. */
-	private static final int MANY_MIN = 16;
+	private static final int MIN_STARTING_MEMBERS = 16;
 
 	/** A member counts as just started for this long. */
 	private static final long YOUNG_NANOS = 30_000_000_000L;
@@ -85,11 +85,11 @@ final class StartupBoost {
 
 	/** Returns the number by which to multiply the budgets. */
 	double factor(long nowNanos) {
-		if (this.young < MANY_MIN) {
+		if (this.young < MIN_STARTING_MEMBERS) {
 			return 1;
 		}
 		double started = young(nowNanos);
-		if (started < MANY_MIN || started < MANY_SHARE * this.members) {
+		if (started < MIN_STARTING_MEMBERS || started < MANY_SHARE * this.members) {
 			return 1;
 		}
 		return areMostYoung(started) ? MOST_FACTOR : MANY_FACTOR;
@@ -101,7 +101,7 @@ final class StartupBoost {
 		}
 		// While this node joins, most updates are about members that join as well, so
 		// count only the members in snapshots, which are of any age.
-		return this.toldYoung >= MANY_MIN && this.toldYoung >= MOST_SHARE * this.told;
+		return this.toldYoung >= MIN_STARTING_MEMBERS && this.toldYoung >= MOST_SHARE * this.told;
 	}
 
 	/** Returns whether all members have just started, as far as this node knows. */

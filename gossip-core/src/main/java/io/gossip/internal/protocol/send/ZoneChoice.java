@@ -18,7 +18,7 @@ final class ZoneChoice implements BooleanSupplier {
 	/**
 	 * On average, at least this many packets with the same update should leave the zone.
 	 */
-	private static final int CROSSINGS_MIN = 8;
+	private static final int MIN_CROSSINGS = 8;
 
 	private final NodeContext node;
 
@@ -53,7 +53,7 @@ final class ZoneChoice implements BooleanSupplier {
 		int members = this.table.liveCount();
 		// The probability that a packet to a random member leaves the zone.
 		double leaving = (double) (members - near) / members;
-		double enough = CROSSINGS_MIN / (near * this.updates.sendsLimit() * leaving);
+		double enough = MIN_CROSSINGS / (near * this.updates.sendsLimit() * leaving);
 		return this.node.random().nextDouble() >= Math.max(this.node.config().get(AdvancedSettings.CROSS_ZONE_SHARE),
 				enough);
 	}

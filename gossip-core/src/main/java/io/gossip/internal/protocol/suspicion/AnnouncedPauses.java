@@ -27,7 +27,7 @@ public final class AnnouncedPauses implements Piggyback {
 	 * The maximum number of pauses to remember. If it is reached, this node removes the
 	 * pauses that are over. If there are none, it ignores the new announcement.
 	 */
-	static final int PAUSES_MAX = 64;
+	static final int MAX_PAUSES = 64;
 
 	private static final long MILLI_NANOS = 1_000_000L;
 
@@ -52,7 +52,7 @@ public final class AnnouncedPauses implements Piggyback {
 
 	/** Announces to all members that this node is going to pause. */
 	public void announce(long nowNanos, long pauseNanos) {
-		long maxNanos = WireLimits.AGE_MILLIS_MAX * MILLI_NANOS;
+		long maxNanos = WireLimits.MAX_AGE_MILLIS * MILLI_NANOS;
 		add(nowNanos, new Pause(this.node.selfId(), this.table.incarnation(MembershipTable.SELF),
 				this.node.selfInstance(), ++this.announced, nowNanos + Math.min(pauseNanos, maxNanos)));
 	}
@@ -91,10 +91,10 @@ public final class AnnouncedPauses implements Piggyback {
 		if (known != null) {
 			this.pauses.remove(known);
 		}
-		else if (this.pauses.size() == PAUSES_MAX) {
+		else if (this.pauses.size() == MAX_PAUSES) {
 			this.pauses.removeIf((other) -> other.endNanos - nowNanos <= 0);
 		}
-		if (this.pauses.size() == PAUSES_MAX) {
+		if (this.pauses.size() == MAX_PAUSES) {
 			this.node.drop(DropReason.PAUSES_LIMIT);
 			return;
 		}

@@ -20,19 +20,19 @@ public final class FlapDamping {
 	 * The maximum number of members whose returns are counted. If there are more, the one
 	 * that came back longest ago is forgotten.
 	 */
-	static final int MEMBERS_MAX = 128;
+	static final int MAX_MEMBERS = 128;
 
 	static final int FORGET_MILLIS = 600_000;
 
-	private static final int RETURNS_MAX = 2;
+	private static final int MAX_RETURNS = 2;
 
-	private final long[] ids = new long[MEMBERS_MAX];
+	private final long[] ids = new long[MAX_MEMBERS];
 
-	private final int[] instances = new int[MEMBERS_MAX];
+	private final int[] instances = new int[MAX_MEMBERS];
 
-	private final byte[] returns = new byte[MEMBERS_MAX];
+	private final byte[] returns = new byte[MAX_MEMBERS];
 
-	private final int[] lastMillis = new int[MEMBERS_MAX];
+	private final int[] lastMillis = new int[MAX_MEMBERS];
 
 	private int count;
 
@@ -43,9 +43,9 @@ public final class FlapDamping {
 	 */
 	public boolean onReturn(int nowMillis, long id, int startId) {
 		int place = find(id, startId);
-		boolean hasRoom = place >= 0 || this.count < MEMBERS_MAX;
+		boolean hasRoom = place >= 0 || this.count < MAX_MEMBERS;
 		if (place < 0) {
-			place = (this.count < MEMBERS_MAX) ? this.count++ : oldest(nowMillis);
+			place = (this.count < MAX_MEMBERS) ? this.count++ : oldest(nowMillis);
 			this.ids[place] = id;
 			this.instances[place] = startId;
 			this.returns[place] = 0;
@@ -53,7 +53,7 @@ public final class FlapDamping {
 		else {
 			this.returns[place] = (byte) remembered(nowMillis, place);
 		}
-		this.returns[place] = (byte) Math.min(this.returns[place] + 1, RETURNS_MAX);
+		this.returns[place] = (byte) Math.min(this.returns[place] + 1, MAX_RETURNS);
 		this.lastMillis[place] = nowMillis;
 		return hasRoom;
 	}
@@ -72,7 +72,7 @@ public final class FlapDamping {
 	 * @param nowMillis the current time of this node, which may overflow
 	 */
 	public boolean isFlapping(int nowMillis, long id, int startId) {
-		return returns(nowMillis, id, startId) == RETURNS_MAX;
+		return returns(nowMillis, id, startId) == MAX_RETURNS;
 	}
 
 	/** Returns the identities of the members whose returns are counted. */

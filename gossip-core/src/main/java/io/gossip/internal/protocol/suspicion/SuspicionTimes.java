@@ -10,7 +10,7 @@ public final class SuspicionTimes {
 	 * The maximum number of gossip rounds that count for the spread of an update. It is
 	 * reached at 512 members. Pushed updates need far less time, also in larger clusters.
 	 */
-	private static final int ROUNDS_MAX = 10;
+	private static final int MAX_ROUNDS = 10;
 
 	private final GossipConfig config;
 
@@ -63,7 +63,7 @@ public final class SuspicionTimes {
 	 * only a fraction of this time, because nodes pass new updates on at once.
 	 */
 	public long spreadNanos(int members) {
-		int rounds = Math.min(32 - Integer.numberOfLeadingZeros(members), ROUNDS_MAX);
+		int rounds = Math.min(32 - Integer.numberOfLeadingZeros(members), MAX_ROUNDS);
 		return this.config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos() * rounds / 4;
 	}
 

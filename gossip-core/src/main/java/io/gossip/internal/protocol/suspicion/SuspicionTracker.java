@@ -30,7 +30,7 @@ public final class SuspicionTracker {
 	 * The maximum number of questions to witnesses before a suspicion ends without their
 	 * answers.
 	 */
-	private static final int WITNESS_QUESTIONS_MAX = 8;
+	private static final int MAX_WITNESS_QUESTIONS = 8;
 
 	/**
 	 * While a zone is unreachable, the suspicions of its members end this long after the
@@ -53,7 +53,7 @@ public final class SuspicionTracker {
 	private static final long LAST_PACKETS_NANOS = 100_000_000L;
 
 	/** Flap damping lets a member be silent for at most this many probe intervals. */
-	private static final int DAMPED_INTERVALS_MAX = 32;
+	private static final int MAX_DAMPED_INTERVALS = 32;
 
 	private final NodeContext node;
 
@@ -71,7 +71,7 @@ public final class SuspicionTracker {
 
 	private final FlapDamping damping;
 
-	private final long dampedNanosMax;
+	private final long maxDampedNanos;
 
 	private final MemberDeadlines deadlines;
 
@@ -89,7 +89,7 @@ public final class SuspicionTracker {
 		this.suspicions = membership.suspicions();
 		this.suspicionTimes = new SuspicionTimes(node.config());
 		this.damping = damping;
-		this.dampedNanosMax = DAMPED_INTERVALS_MAX * node.config().get(Settings.PROBE_INTERVAL).toNanos();
+		this.maxDampedNanos = MAX_DAMPED_INTERVALS * node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		this.deadlines = deadlines;
 		this.detector = detector;
 		this.peers = peers;
@@ -235,7 +235,7 @@ public final class SuspicionTracker {
 			return Verdict.WAITS;
 		}
 		boolean hasAskedWitness = (isCongested || this.suspicions.answers(slot) < WITNESS_ANSWERS)
-				&& this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX && this.peers.askWitness(nowNanos, slot);
+				&& this.suspicions.asks(slot) < MAX_WITNESS_QUESTIONS && this.peers.askWitness(nowNanos, slot);
 		if (hasAskedWitness || this.suspicions.asks(slot) < WITNESS_ANSWERS) {
 			this.suspicions.countAsk(slot);
 			this.peers.pingForRefutation(slot);
@@ -335,7 +335,7 @@ public final class SuspicionTracker {
 		long sinceNanos = this.suspicions.silentSinceNanos(slot);
 		long endNanos = this.pauses.endNanos(nowNanos, slot, sinceNanos);
 		int factor = this.damping.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.startId(slot));
-		long dampedNanos = sinceNanos + Math.min(factor * this.pauses.lengthNanos(slot), this.dampedNanosMax);
+		long dampedNanos = sinceNanos + Math.min(factor * this.pauses.lengthNanos(slot), this.maxDampedNanos);
 		return (dampedNanos - endNanos > 0) ? dampedNanos : endNanos;
 	}
 

@@ -18,7 +18,7 @@ import io.gossip.Zone;
 public final class MemberContent {
 
 	/** More than all fields of a fixed or small size take together. */
-	private static final int FIXED_BYTES_MAX = 128;
+	private static final int MAX_FIXED_BYTES = 128;
 
 	private final byte[] bytes;
 
@@ -63,7 +63,7 @@ public final class MemberContent {
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	static byte[] encode(int version, VersionRange protocol, Address address, String name, Zone zone,
 			SortedMap<String, String> metadata, int pauseMillis, List<Integer> predecessors, int keyId) {
-		WireWriter extensions = writer(FIXED_BYTES_MAX);
+		WireWriter extensions = writer(MAX_FIXED_BYTES);
 		if (pauseMillis != MemberRecord.USUAL_PAUSE_MILLIS) {
 			extensions.begin(WireLimits.EXTENSION_TOLERATED_PAUSE).writeVarint(pauseMillis).end();
 		}
@@ -81,7 +81,7 @@ public final class MemberContent {
 					.stream()
 					.mapToInt((entry) -> 1 + entry.getKey().length() + entry.getValue().length())
 					.sum();
-		WireWriter writer = writer(FIXED_BYTES_MAX + 3 * chars);
+		WireWriter writer = writer(MAX_FIXED_BYTES + 3 * chars);
 		writer.writeVarint(version).writeByte(protocol.lowest()).writeByte(protocol.highest());
 		writeAddress(writer, address);
 		writer.writeText(name, 1).writeText(zone.name(), 1).writeVarint(metadata.size());
@@ -89,9 +89,9 @@ public final class MemberContent {
 		return written(writer.writeVarint(extensions.length()).writeBytes(written(extensions)));
 	}
 
-	private static WireWriter writer(int bytesMax) {
-		WireWriter writer = new WireWriter(new byte[bytesMax]);
-		writer.start(bytesMax);
+	private static WireWriter writer(int maxBytes) {
+		WireWriter writer = new WireWriter(new byte[maxBytes]);
+		writer.start(maxBytes);
 		return writer;
 	}
 

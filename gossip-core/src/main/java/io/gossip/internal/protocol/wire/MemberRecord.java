@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param zone the failure domain
  * @param metadata the unmodifiable keys and values
  * @param contentVersion the version of address, zone and metadata, 1 or more
- * @param protocolMin the lowest protocol version that the member understands
- * @param protocolMax the highest protocol version that the member understands
+ * @param minProtocol the lowest protocol version that the member understands
+ * @param maxProtocol the highest protocol version that the member understands
  * @param toleratedPauseMillis how long the member may be silent without being declared
  * failed
  * @param predecessors the earlier instances of the member that this one has replaced, the
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param keyId the id of the member's {@code security.key}, or {@link #NO_KEY}
  * @param content the bytes from which all fields after the start id were read
  */
-@JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors", "keyId", "content" })
+@JsonIgnoreProperties({ "minProtocol", "maxProtocol", "toleratedPauseMillis", "predecessors", "keyId", "content" })
 public record MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
-		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
+		SortedMap<String, String> metadata, int contentVersion, int minProtocol, int maxProtocol,
 		int toleratedPauseMillis, List<Integer> predecessors, int keyId, MemberContent content) implements Member {
 
 	/** The tolerated pause of a member whose record does not state one. */
@@ -44,12 +44,12 @@ public record MemberRecord(NodeId id, int startId, String name, Address address,
 	/** Creates the record that a member writes about itself. */
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
-			SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
+			SortedMap<String, String> metadata, int contentVersion, int minProtocol, int maxProtocol,
 			int toleratedPauseMillis, List<Integer> predecessors, int keyId) {
-		this(id, startId, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, toleratedPauseMillis,
+		this(id, startId, name, address, zone, metadata, contentVersion, minProtocol, maxProtocol, toleratedPauseMillis,
 				predecessors, keyId,
 				new MemberContent(id, startId,
-						MemberContent.encode(contentVersion, new VersionRange(protocolMin, protocolMax), address, name,
+						MemberContent.encode(contentVersion, new VersionRange(minProtocol, maxProtocol), address, name,
 								zone, metadata, toleratedPauseMillis, predecessors, keyId)));
 	}
 
@@ -58,15 +58,15 @@ public record MemberRecord(NodeId id, int startId, String name, Address address,
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
-			SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) {
-		this(id, startId, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, USUAL_PAUSE_MILLIS,
+			SortedMap<String, String> metadata, int contentVersion, int minProtocol, int maxProtocol) {
+		this(id, startId, name, address, zone, metadata, contentVersion, minProtocol, maxProtocol, USUAL_PAUSE_MILLIS,
 				List.of(), NO_KEY);
 	}
 
 	/** Returns a copy that fits the smallest datagram. */
 	public MemberRecord withoutMetadata() {
 		return new MemberRecord(this.id, this.startId, this.name, this.address, this.zone, Collections.emptySortedMap(),
-				this.contentVersion, this.protocolMin, this.protocolMax, this.toleratedPauseMillis, this.predecessors,
+				this.contentVersion, this.minProtocol, this.maxProtocol, this.toleratedPauseMillis, this.predecessors,
 				this.keyId);
 	}
 

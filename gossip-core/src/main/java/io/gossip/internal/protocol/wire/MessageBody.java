@@ -43,7 +43,7 @@ public final class MessageBody {
 
 	/** Returns whether a text can be the name of a topic. */
 	public static boolean isTopic(String name) {
-		return Names.isValid(name, 1, WireLimits.TOPIC_BYTES_MAX);
+		return Names.isValid(name, 1, WireLimits.MAX_TOPIC_BYTES);
 	}
 
 	/** Returns whether a topic is one that only nodes use among themselves. */
@@ -80,11 +80,11 @@ public final class MessageBody {
 		return payload;
 	}
 
-	static void validate(WireReader reader, int bytesMax) {
-		if (reader.remaining() > bytesMax + 1) {
+	static void validate(WireReader reader, int maxBytes) {
+		if (reader.remaining() > maxBytes + 1) {
 			reader.fail();
 		}
-		String topic = reader.readCheckedText(1, WireLimits.TOPIC_BYTES_MAX);
+		String topic = reader.readCheckedText(1, WireLimits.MAX_TOPIC_BYTES);
 		if (!reader.isFailed() && !isTopic(isReserved(topic) ? reservedName(topic) : topic)) {
 			reader.fail();
 		}

@@ -118,7 +118,7 @@ public final class PacketDecoder {
 			if (this.packet.isFailed() || length > this.packet.remaining()) {
 				return DropReason.TRUNCATED;
 			}
-			if (++messages > WireLimits.MESSAGES_MAX) {
+			if (++messages > WireLimits.MAX_MESSAGES) {
 				return DropReason.MALFORMED;
 			}
 			this.message.wrap(this.packet.buffer(), this.packet.position(), length);
@@ -273,7 +273,7 @@ public final class PacketDecoder {
 		int startId = this.message.readInt();
 		int sequence = version();
 		int ageMillis = age();
-		checkBody(handler, WireLimits.BROADCAST_BYTES_MAX);
+		checkBody(handler, WireLimits.MAX_BROADCAST_BYTES);
 		handler.onBroadcast(this.header, origin, startId, sequence, ageMillis, this.message);
 	}
 
@@ -291,9 +291,9 @@ public final class PacketDecoder {
 	 * Checks the body of an application message while the packet is validated. Later, the
 	 * handler reads the body itself.
 	 */
-	private void checkBody(MessageHandler handler, int bytesMax) {
+	private void checkBody(MessageHandler handler, int maxBytes) {
 		if (handler == CHECK) {
-			MessageBody.validate(this.message, bytesMax);
+			MessageBody.validate(this.message, maxBytes);
 		}
 	}
 
@@ -310,11 +310,11 @@ public final class PacketDecoder {
 	}
 
 	private int version() {
-		return this.message.readVarint(WireLimits.VERSION_MAX);
+		return this.message.readVarint(WireLimits.MAX_VERSION);
 	}
 
 	private int age() {
-		return this.message.readVarint(WireLimits.AGE_MILLIS_MAX);
+		return this.message.readVarint(WireLimits.MAX_AGE_MILLIS);
 	}
 
 	private MemberState state() {

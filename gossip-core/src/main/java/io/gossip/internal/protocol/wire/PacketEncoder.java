@@ -69,7 +69,7 @@ public final class PacketEncoder {
 	 * @param incarnation the sender's incarnation
 	 */
 	public void start(int budgetBytes, long destination, long sender, int startId, int incarnation) {
-		writeInvariants(WireLimits.PROTOCOL_VERSION_MIN, budgetBytes, destination, sender, startId);
+		writeInvariants(WireLimits.MIN_PROTOCOL_VERSION, budgetBytes, destination, sender, startId);
 		this.writer.writeVarint(incarnation);
 	}
 
@@ -337,7 +337,7 @@ public final class PacketEncoder {
 	 * Returns the maximum size of a member's record in a packet, in bytes. This includes
 	 * the message header.
 	 */
-	public static int recordLengthMax(Member member) {
+	public static int maxRecordLength(Member member) {
 		return 4 + 8 + 1 + 5 + 4 + 5 + 8 + 5 + ((MemberRecord) member).content().bytes().length;
 	}
 
@@ -434,7 +434,7 @@ public final class PacketEncoder {
 	 * Returns how many record hashes fit into a {@link MessageType#LEAVES} message, if it
 	 * is added to this packet next.
 	 */
-	public int leavesHashesMax() {
+	public int maxLeavesHashes() {
 		return Math.max(0, (this.writer.remaining() - LEAVES_BYTES) / Integer.BYTES);
 	}
 

@@ -97,7 +97,7 @@ public final class PacketHeader {
 	}
 
 	void readRest(WireReader reader) {
-		this.incarnation = reader.readVarint(WireLimits.VERSION_MAX);
+		this.incarnation = reader.readVarint(WireLimits.MAX_VERSION);
 		this.viewHash = hasViewHash() ? reader.readLong() : 0;
 	}
 

@@ -49,21 +49,21 @@ public final class RecordCursor {
 	/** Checks a whole record. The reader must end where the record ends. */
 	void validate(WireReader reader) {
 		readVersions(reader);
-		int protocolMin = reader.readByte();
-		int protocolMax = reader.readByte();
-		if (protocolMin == 0 || protocolMin > protocolMax) {
+		int minProtocol = reader.readByte();
+		int maxProtocol = reader.readByte();
+		if (minProtocol == 0 || minProtocol > maxProtocol) {
 			reader.fail();
 		}
 		MemberContent.readAddress(reader);
-		reader.skipName(1, WireLimits.NAME_BYTES_MAX);
-		reader.skipName(0, WireLimits.ZONE_BYTES_MAX);
+		reader.skipName(1, WireLimits.MAX_NAME_BYTES);
+		reader.skipName(0, WireLimits.MAX_ZONE_BYTES);
 		validateMetadata(reader);
-		if (reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX) != reader.remaining()) {
+		if (reader.readVarint(WireLimits.MAX_EXTENSIONS_BYTES) != reader.remaining()) {
 			reader.fail();
 		}
 		while (reader.remaining() > 0) {
 			reader.skip(1);
-			reader.skip(reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX));
+			reader.skip(reader.readVarint(WireLimits.MAX_EXTENSIONS_BYTES));
 		}
 	}
 
@@ -88,24 +88,24 @@ public final class RecordCursor {
 			ordinal = 0;
 		}
 		this.state = MemberState.of(ordinal);
-		this.incarnation = reader.readVarint(WireLimits.VERSION_MAX);
+		this.incarnation = reader.readVarint(WireLimits.MAX_VERSION);
 		this.startId = reader.readInt();
-		this.ageMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+		this.ageMillis = reader.readVarint(WireLimits.MAX_AGE_MILLIS);
 		this.accuser = WireLimits.hasAccuser(this.state) ? reader.readLong() : 0;
 
-		this.contentAgeMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+		this.contentAgeMillis = reader.readVarint(WireLimits.MAX_AGE_MILLIS);
 		this.versionOffset = reader.position();
-		this.contentVersion = reader.readVarint(WireLimits.VERSION_MAX);
+		this.contentVersion = reader.readVarint(WireLimits.MAX_VERSION);
 	}
 
 	private static void validateMetadata(WireReader reader) {
-		int entries = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX);
+		int entries = reader.readVarint(WireLimits.MAX_METADATA_ENTRIES);
 		int start = reader.position();
 		for (int i = 0; i < entries && !reader.isFailed(); i++) {
-			reader.skipName(1, WireLimits.METADATA_KEY_BYTES_MAX);
-			reader.skipText(reader.readShort(), 0, WireLimits.METADATA_BYTES_MAX);
+			reader.skipName(1, WireLimits.MAX_METADATA_KEY_BYTES);
+			reader.skipText(reader.readShort(), 0, WireLimits.MAX_METADATA_BYTES);
 		}
-		if (reader.position() - start > WireLimits.METADATA_BYTES_MAX) {
+		if (reader.position() - start > WireLimits.MAX_METADATA_BYTES) {
 			reader.fail();
 		}
 	}
@@ -117,8 +117,8 @@ public final class RecordCursor {
 	public Member decodeMember() {
 		WireReader reader = this.content;
 		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
-		int protocolMin = reader.readByte();
-		int protocolMax = reader.readByte();
+		int minProtocol = reader.readByte();
+		int maxProtocol = reader.readByte();
 		Address address = MemberContent.readAddress(reader);
 		String name = reader.readText();
 		String zone = reader.readText();
@@ -126,7 +126,7 @@ public final class RecordCursor {
 		NodeId id = new NodeId(this.subject);
 		byte[] bytes = Arrays.copyOfRange(reader.buffer(), this.versionOffset, this.contentOffset + this.contentBytes);
 		return new MemberRecord(id, this.startId, name, address, zone.isEmpty() ? Zone.NONE : new Zone(zone), metadata,
-				this.contentVersion, protocolMin, protocolMax, toleratedPauseMillis(), predecessors(), keyId(),
+				this.contentVersion, minProtocol, maxProtocol, toleratedPauseMillis(), predecessors(), keyId(),
 				new MemberContent(id, this.startId, bytes));
 	}
 
@@ -149,15 +149,15 @@ public final class RecordCursor {
 		if (findExtension(WireLimits.EXTENSION_TOLERATED_PAUSE) == 0) {
 			return MemberRecord.USUAL_PAUSE_MILLIS;
 		}
-		int millis = this.content.readVarint(WireLimits.AGE_MILLIS_MAX);
+		int millis = this.content.readVarint(WireLimits.MAX_AGE_MILLIS);
 		return this.content.isFailed() ? MemberRecord.USUAL_PAUSE_MILLIS
-				: Math.min(millis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX);
+				: Math.min(millis, WireLimits.MAX_TOLERATED_PAUSE_MILLIS);
 	}
 
 	/** Decodes the earlier instances of the member that this one has replaced. */
 	public List<Integer> predecessors() {
 		int count = Math.min(findExtension(WireLimits.EXTENSION_PREDECESSORS) / Integer.BYTES,
-				WireLimits.PREDECESSORS_MAX);
+				WireLimits.MAX_PREDECESSORS);
 		return IntStream.range(0, count).mapToObj((i) -> this.content.readInt()).toList();
 	}
 
@@ -175,7 +175,7 @@ public final class RecordCursor {
 	}
 
 	private static SortedMap<String, String> decodeMetadata(WireReader reader) {
-		int entries = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX);
+		int entries = reader.readVarint(WireLimits.MAX_METADATA_ENTRIES);
 		if (entries == 0) {
 			return Collections.emptySortedMap();
 		}
@@ -198,14 +198,14 @@ public final class RecordCursor {
 		reader.skip(reader.readByte() + 2);
 		reader.skip(reader.readByte());
 		reader.skip(reader.readByte());
-		for (int left = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX); left > 0; left--) {
+		for (int left = reader.readVarint(WireLimits.MAX_METADATA_ENTRIES); left > 0; left--) {
 			reader.skip(reader.readByte());
 			reader.skip(reader.readShort());
 		}
-		reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX);
+		reader.readVarint(WireLimits.MAX_EXTENSIONS_BYTES);
 		while (reader.remaining() > 0) {
 			int code = reader.readByte();
-			int length = reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX);
+			int length = reader.readVarint(WireLimits.MAX_EXTENSIONS_BYTES);
 			if (code == wanted) {
 				return length;
 			}

@@ -12,7 +12,7 @@ package io.gossip.internal.protocol.wire;
 public record SnapshotShare(int index, int count) {
 
 	/** The maximum number of shares. */
-	public static final int COUNT_MAX = 64;
+	public static final int MAX_COUNT = 64;
 
 	/**
 	 * Lets the member that receives the request choose: it sends the whole table or one
@@ -37,7 +37,7 @@ public record SnapshotShare(int index, int count) {
 	static SnapshotShare read(WireReader reader) {
 		int index = reader.readByte();
 		int count = reader.readByte();
-		if (count > COUNT_MAX || index >= Math.max(count, 1)) {
+		if (count > MAX_COUNT || index >= Math.max(count, 1)) {
 			reader.fail();
 			return WHOLE;
 		}

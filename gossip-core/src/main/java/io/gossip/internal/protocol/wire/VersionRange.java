@@ -9,7 +9,7 @@ package io.gossip.internal.protocol.wire;
 public record VersionRange(int lowest, int highest) {
 
 	/** The versions of this build. */
-	public static final VersionRange CURRENT = new VersionRange(WireLimits.PROTOCOL_VERSION_MIN,
+	public static final VersionRange CURRENT = new VersionRange(WireLimits.MIN_PROTOCOL_VERSION,
 			WireLimits.PROTOCOL_VERSION);
 
 	public boolean contains(int version) {

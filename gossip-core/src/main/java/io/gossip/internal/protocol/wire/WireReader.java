@@ -138,20 +138,20 @@ public final class WireReader {
 
 	/**
 	 * Checks and skips a text: a length byte, followed by UTF-8.
-	 * @param bytesMin the minimum number of bytes
-	 * @param bytesMax the maximum number of bytes
+	 * @param minBytes the minimum number of bytes
+	 * @param maxBytes the maximum number of bytes
 	 * @return the number of bytes without the length byte
 	 */
-	public int skipText(int bytesMin, int bytesMax) {
-		return skipText(readByte(), bytesMin, bytesMax);
+	public int skipText(int minBytes, int maxBytes) {
+		return skipText(readByte(), minBytes, maxBytes);
 	}
 
 	/**
 	 * Checks and skips UTF-8 of a known length.
 	 * @return the number of bytes
 	 */
-	public int skipText(int length, int bytesMin, int bytesMax) {
-		if (length < bytesMin || length > bytesMax || !require(length) || !isUtf8(length)) {
+	public int skipText(int length, int minBytes, int maxBytes) {
+		if (length < minBytes || length > maxBytes || !require(length) || !isUtf8(length)) {
 			fail();
 			return 0;
 		}
@@ -163,8 +163,8 @@ public final class WireReader {
 	 * Checks and skips a text like {@link #skipText(int, int)}, which must also be a
 	 * valid name.
 	 */
-	public void skipName(int bytesMin, int bytesMax) {
-		String name = readCheckedText(bytesMin, bytesMax);
+	public void skipName(int minBytes, int maxBytes) {
+		String name = readCheckedText(minBytes, maxBytes);
 		if (!name.isEmpty() && !Names.isValid(name)) {
 			fail();
 		}
@@ -174,8 +174,8 @@ public final class WireReader {
 	 * Checks a text like {@link #skipText(int, int)}, and returns it.
 	 * @return an empty text if the check fails
 	 */
-	public String readCheckedText(int bytesMin, int bytesMax) {
-		int length = skipText(bytesMin, bytesMax);
+	public String readCheckedText(int minBytes, int maxBytes) {
+		int length = skipText(minBytes, maxBytes);
 		return (length > 0) ? new String(this.buffer, this.position - length, length, StandardCharsets.UTF_8) : "";
 	}
 

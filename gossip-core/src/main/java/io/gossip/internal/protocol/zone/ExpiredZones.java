@@ -68,7 +68,7 @@ public final class ExpiredZones {
 	 */
 	void onUnreachable(int zone) {
 		if (this.cursors.length == 0) {
-			this.cursors = new int[ZoneIndex.ZONES_MAX + 1];
+			this.cursors = new int[ZoneIndex.MAX_ZONES + 1];
 			Arrays.fill(this.cursors, DONE);
 		}
 		this.cursors[zone] = DONE;

@@ -30,7 +30,7 @@ public final class ZoneProbes {
 	 * The minimum number of members that a test must ping. A zone with fewer members is
 	 * never considered unreachable.
 	 */
-	private static final int TEST_PINGS_MIN = 5;
+	private static final int MIN_TEST_PINGS = 5;
 
 	/**
 	 * The number of members outside the zone that a test pings. If these members are
@@ -161,7 +161,7 @@ public final class ZoneProbes {
 	/** Returns whether the last test of a zone found it unreachable. */
 	boolean findsUnreachable(int zone) {
 		Test test = this.tests.of(zone);
-		return test.pinged >= TEST_PINGS_MIN && test.isHeardElsewhere && isSilent(zone);
+		return test.pinged >= MIN_TEST_PINGS && test.isHeardElsewhere && isSilent(zone);
 	}
 
 	/**

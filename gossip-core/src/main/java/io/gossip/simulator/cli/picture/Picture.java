@@ -199,7 +199,7 @@ public final class Picture {
 	private void drawTraffic(double width) {
 		List<Traffic.Second> seconds = this.scene.traffic();
 		int busiest = seconds.stream().mapToInt(Traffic.Second::max).max().orElse(0);
-		double top = 1.1 * Math.max(1, Math.max(busiest, this.scene.bytesMax()));
+		double top = 1.1 * Math.max(1, Math.max(busiest, this.scene.maxBytes()));
 		Frame frame = new Frame(MARGIN + LABELS, TRAFFIC_TOP, width, TRAFFIC_HEIGHT,
 				Math.max(1, seconds.size()) * 1_000_000_000L);
 		frame.draw(this.svg, "Bytes that a node sends in a second, over the whole run");
@@ -217,8 +217,8 @@ public final class Picture {
 		this.svg.path("busiest", most);
 		int marked = busiest;
 		String legend = "";
-		if (this.scene.bytesMax() > 0) {
-			marked = this.scene.bytesMax();
+		if (this.scene.maxBytes() > 0) {
+			marked = this.scene.maxBytes();
 			legend = "dashed: the limit \u00b7 ";
 			this.svg.path("limit", "M%s %sH%s".formatted(Svg.number(frame.left()), Svg.number(frame.y(marked / top)),
 					Svg.number(frame.right())));

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param strip what each node saw over time, in one row for each node
  * @param curve how the changes spread, or null if the strip shows the whole run
  * @param traffic the bytes that the nodes sent
- * @param bytesMax the maximum number of bytes that a node should send within a second, or
+ * @param maxBytes the maximum number of bytes that a node should send within a second, or
  * 0 if the run has no such limit
  * @param goals what the run had to achieve
  */
 public record Scene(String answer, String cluster, String command, Strip strip, @Nullable Curve curve,
-		List<Traffic.Second> traffic, int bytesMax, List<Goal> goals) {
+		List<Traffic.Second> traffic, int maxBytes, List<Goal> goals) {
 }

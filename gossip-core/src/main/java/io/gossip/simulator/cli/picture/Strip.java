@@ -22,7 +22,7 @@ import io.gossip.simulator.cli.report.Incident;
 public record Strip(String title, List<Row> rows, Map<State, String> legend, long endNanos) {
 
 	/** The maximum number of rows, so that each has at least one pixel. */
-	public static final int ROWS_MAX = 340;
+	public static final int MAX_ROWS = 340;
 
 	/**
 	 * Creates the diagram for one of several changes: the one that took the median time

@@ -116,8 +116,8 @@ final class FaultSwarm {
 		}
 	}
 
-	private void later(int secondsMax, Runnable action) {
-		this.simulation.after(upTo(Duration.ofSeconds(secondsMax)), action);
+	private void later(int maxSeconds, Runnable action) {
+		this.simulation.after(upTo(Duration.ofSeconds(maxSeconds)), action);
 	}
 
 	/** Changes the links of all zones for a while. */

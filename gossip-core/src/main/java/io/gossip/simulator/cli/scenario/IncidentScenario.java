@@ -23,18 +23,18 @@ abstract class IncidentScenario extends Scenario {
 	 * The maximum number of incidents to start. An incident that not all nodes learn
 	 * about is replaced by another one, up to this limit.
 	 */
-	private static final int ATTEMPTS_MAX = 2 * INCIDENTS;
+	private static final int MAX_ATTEMPTS = 2 * INCIDENTS;
 
 	/** How long to wait before the next try if no other incident may begin yet. */
 	private static final Duration WAIT = Duration.ofMillis(100);
 
-	private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+	private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
 	/**
 	 * The time after which a stopped node starts again, even if some nodes have not
 	 * noticed that it stopped. The leave timeout is added to it.
 	 */
-	static final Duration DOWN_MAX = Duration.ofMinutes(1);
+	static final Duration MAX_DOWN = Duration.ofMinutes(1);
 
 	static final Duration DOWN_TIME = Duration.ofSeconds(5);
 
@@ -53,14 +53,14 @@ abstract class IncidentScenario extends Scenario {
 		SimulatedCluster simulation = run.simulation();
 		Duration pause = run.options().duration().dividedBy(INCIDENTS);
 		int begun = 0;
-		while (run.options().nodes() > 1 && begun < ATTEMPTS_MAX
+		while (run.options().nodes() > 1 && begun < MAX_ATTEMPTS
 				&& run.spreads().all().size() + run.spreads().active() < INCIDENTS) {
 			begun++;
 			simulation.run(pause);
-			long giveUpNanos = simulation.world().nowNanos() + WAIT_MAX.toNanos();
+			long giveUpNanos = simulation.world().nowNanos() + MAX_WAIT.toNanos();
 			while (!mayInject(run)) {
 				if (simulation.world().nowNanos() >= giveUpNanos) {
-					throw simulation.failure("for " + Durations.text(WAIT_MAX)
+					throw simulation.failure("for " + Durations.text(MAX_WAIT)
 							+ " too many nodes were down, or too many events were still spreading");
 				}
 				simulation.run(WAIT);
@@ -91,10 +91,10 @@ abstract class IncidentScenario extends Scenario {
 	/**
 	 * Plans the next start of a stopped node, in case some other nodes never learn that
 	 * it has stopped. If they have not all learned it after the leave timeout and
-	 * {@link #DOWN_MAX}, the node starts anyway.
+	 * {@link #MAX_DOWN}, the node starts anyway.
 	 */
 	static void startAtLatest(ScenarioRun run, Node node, Spread news) {
-		run.simulation().after(run.simulation().config().get(Settings.LEAVE_TIMEOUT).plus(DOWN_MAX), () -> {
+		run.simulation().after(run.simulation().config().get(Settings.LEAVE_TIMEOUT).plus(MAX_DOWN), () -> {
 			if (run.spreads().abandon(news)) {
 				node.start();
 			}

@@ -18,7 +18,7 @@ public final class LoadFigures {
 	 * The maximum number of bytes that a node of a running cluster should send within a
 	 * second. Cold starts need more.
 	 */
-	public static final int BYTES_IN_ONE_SECOND_MAX = 50_000;
+	public static final int MAX_BYTES_IN_ONE_SECOND = 50_000;
 
 	private LoadFigures() {
 	}

@@ -20,9 +20,9 @@ import io.gossip.simulator.internal.network.Cut;
  */
 final class MissionScenario extends Scenario {
 
-	private static final Duration CUT_MAX = Duration.ofMinutes(5);
+	private static final Duration MAX_CUT = Duration.ofMinutes(5);
 
-	private static final Duration HEAL_MAX = Duration.ofMinutes(10);
+	private static final Duration MAX_HEAL = Duration.ofMinutes(10);
 
 	/** The time within which 99 % of the reachable nodes must have an update. */
 	private static final Duration UPDATE_GOAL = Duration.ofSeconds(10);
@@ -44,7 +44,7 @@ final class MissionScenario extends Scenario {
 		Duration duration = run.options().duration();
 		Duration before = duration.dividedBy(5);
 		Duration cutFor = duration.dividedBy(2);
-		cutFor = (cutFor.compareTo(CUT_MAX) > 0) ? CUT_MAX : cutFor;
+		cutFor = (cutFor.compareTo(MAX_CUT) > 0) ? MAX_CUT : cutFor;
 		churn.begin();
 		simulation.run(before);
 		Cut cut = (run.options().zones() > 1) ? simulation.cutZone(run.options().zones() - 1)
@@ -54,7 +54,7 @@ final class MissionScenario extends Scenario {
 		churn.suspend();
 		cut.heal();
 		heal.begin();
-		if (!heal.await(HEAL_MAX)) {
+		if (!heal.await(MAX_HEAL)) {
 			simulation.validate();
 		}
 		churn.begin();
@@ -62,10 +62,10 @@ final class MissionScenario extends Scenario {
 		churn.end();
 		run.measureLoad();
 		// The goal covers the seed nodes too, except for their snapshots.
-		int bytesMax = Math.max(run.measureBursts(), simulation.statistics().gossipBursts().max());
+		int maxBytes = Math.max(run.measureBursts(), simulation.statistics().gossipBursts().max());
 		run.rest();
 		measure(run, churn, heal);
-		setGoals(run, churn, heal, cutFor, bytesMax);
+		setGoals(run, churn, heal, cutFor, maxBytes);
 	}
 
 	private static void measure(ScenarioRun run, BackgroundChurn churn, HealWatch heal) {
@@ -83,7 +83,7 @@ final class MissionScenario extends Scenario {
 
 	/** Adds the four goals to the report, and whether the measurements reach them. */
 	private static void setGoals(ScenarioRun run, BackgroundChurn churn, HealWatch heal, Duration cutFor,
-			int bytesMax) {
+			int maxBytes) {
 		Report figures = run.figures();
 		Samples updates = run.spreads().ninetyNine();
 		long unheard = run.spreads().unheard();
@@ -101,8 +101,8 @@ final class MissionScenario extends Scenario {
 				churn.pausesTooLong() + " of " + churn.pauses(), churn.pausesTooLong() == 0);
 		figures.goal(
 				String.format(Locale.ROOT, "no node exceeds %,d B/s, besides seeds' snapshots",
-						LoadFigures.BYTES_IN_ONE_SECOND_MAX),
-				String.format(Locale.ROOT, "%,d B", bytesMax), bytesMax <= LoadFigures.BYTES_IN_ONE_SECOND_MAX);
+						LoadFigures.MAX_BYTES_IN_ONE_SECOND),
+				String.format(Locale.ROOT, "%,d B", maxBytes), maxBytes <= LoadFigures.MAX_BYTES_IN_ONE_SECOND);
 		long missed = figures.goals().stream().filter((goal) -> !goal.isReached()).count();
 		figures.answer((missed == 0) ? "All " + figures.goals().size() + " goals are reached"
 				: missed + " of " + figures.goals().size() + " goals " + ((missed == 1) ? "is" : "are") + " missed");

@@ -12,7 +12,7 @@ import io.gossip.simulator.internal.network.Cut;
  */
 final class PartitionScenario extends Scenario {
 
-	private static final Duration HEAL_MAX = Duration.ofMinutes(10);
+	private static final Duration MAX_HEAL = Duration.ofMinutes(10);
 
 	PartitionScenario() {
 		super("partition", "a zone is partitioned and heals: how soon all nodes agree again", "");
@@ -31,7 +31,7 @@ final class PartitionScenario extends Scenario {
 		long blind = seen.blind();
 		cut.heal();
 		heal.begin();
-		if (!heal.await(HEAL_MAX)) {
+		if (!heal.await(MAX_HEAL)) {
 			simulation.validate();
 		}
 		if (run.options().zones() > 1) {

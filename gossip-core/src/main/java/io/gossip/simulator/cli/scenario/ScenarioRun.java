@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** One run of a scenario: its options, its simulation and its measurements. */
 public final class ScenarioRun {
 
-	private static final Duration BRING_UP_MAX = Duration.ofMinutes(10);
+	private static final Duration MAX_BRING_UP = Duration.ofMinutes(10);
 
 	private static final Duration SETTLE = Duration.ofSeconds(10);
 
-	private static final Duration REST_MAX = Duration.ofMinutes(10);
+	private static final Duration MAX_REST = Duration.ofMinutes(10);
 
 	private final SimulateOptions options;
 
@@ -124,9 +124,9 @@ public final class ScenarioRun {
 		else {
 			this.simulation.startAll();
 		}
-		if (!this.simulation.runUntil(ScenarioRun::isUp, BRING_UP_MAX)) {
+		if (!this.simulation.runUntil(ScenarioRun::isUp, MAX_BRING_UP)) {
 			this.simulation.validate();
-			throw this.simulation.failure("not all nodes joined within " + Durations.text(BRING_UP_MAX));
+			throw this.simulation.failure("not all nodes joined within " + Durations.text(MAX_BRING_UP));
 		}
 	}
 
@@ -178,11 +178,11 @@ public final class ScenarioRun {
 	 * rules of {@link SimulatedCluster#validate()}.
 	 */
 	void rest() {
-		boolean rested = this.simulation.runUntil((world) -> isUp(world) && isQuiet(world), REST_MAX);
+		boolean rested = this.simulation.runUntil((world) -> isUp(world) && isQuiet(world), MAX_REST);
 		this.disagreement.end();
 		this.simulation.validate();
 		if (!rested) {
-			throw this.simulation.failure("the cluster did not come to rest within " + Durations.text(REST_MAX));
+			throw this.simulation.failure("the cluster did not come to rest within " + Durations.text(MAX_REST));
 		}
 	}
 

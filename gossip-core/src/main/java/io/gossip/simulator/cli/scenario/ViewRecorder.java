@@ -20,7 +20,7 @@ import io.gossip.simulator.internal.world.Node;
 public final class ViewRecorder {
 
 	/** The maximum number of records within the duration of the scenario. */
-	private static final int LOOKS_MAX = 1000;
+	private static final int MAX_LOOKS = 1000;
 
 	private final SimulatedCluster simulation;
 
@@ -36,8 +36,8 @@ public final class ViewRecorder {
 
 	ViewRecorder(SimulatedCluster simulation, long durationNanos) {
 		this.simulation = simulation;
-		this.intervalNanos = durationNanos / LOOKS_MAX;
-		int every = (simulation.nodes().size() + Strip.ROWS_MAX - 1) / Strip.ROWS_MAX;
+		this.intervalNanos = durationNanos / MAX_LOOKS;
+		int every = (simulation.nodes().size() + Strip.MAX_ROWS - 1) / Strip.MAX_ROWS;
 		this.nodes = new ArrayList<>();
 		for (Node node : simulation.nodes()) {
 			if (node.index() / simulation.settings().zones() % every == 0) {
@@ -50,7 +50,7 @@ public final class ViewRecorder {
 
 	/**
 	 * Records how many members each node sees now. Does nothing if the last record is so
-	 * recent that there would be more than {@link #LOOKS_MAX}.
+	 * recent that there would be more than {@link #MAX_LOOKS}.
 	 */
 	void look() {
 		long nowNanos = this.simulation.world().nowNanos();

@@ -118,7 +118,7 @@ final class AccusationsAreAnswered implements Invariant {
 			// A node does not exceed a far version, and after the highest one it begins
 			// again.
 			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.startId
-					&& !VersionWindow.isFar(incarnation, this.incarnation) && incarnation < WireLimits.VERSION_MAX) {
+					&& !VersionWindow.isFar(incarnation, this.incarnation) && incarnation < WireLimits.MAX_VERSION) {
 				this.accused = Math.max(this.accused, incarnation);
 			}
 		}

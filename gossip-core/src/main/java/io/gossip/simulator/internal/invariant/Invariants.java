@@ -58,15 +58,15 @@ public final class Invariants {
 	 */
 	public static final class StepsAreBounded implements Invariant {
 
-		private static final int PACKETS_MAX = 256;
+		private static final int MAX_PACKETS = 256;
 
 		private int packets;
 
 		@Override
 		public @Nullable String onSend(World world, Node sender, boolean datagram, byte[] buffer, int offset,
 				int length) {
-			return (++this.packets <= PACKETS_MAX) ? null
-					: sender.name() + " sends more than " + PACKETS_MAX + " packets in one step";
+			return (++this.packets <= MAX_PACKETS) ? null
+					: sender.name() + " sends more than " + MAX_PACKETS + " packets in one step";
 		}
 
 		@Override

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PausesAreTolerated implements Invariant {
 
 	/** The clocks of nodes may run this much faster than the simulation. */
-	private static final double CLOCK_GAIN_MAX = 0.01;
+	private static final double MAX_CLOCK_GAIN = 0.01;
 
 	private final PacketDecoder decoder = new PacketDecoder();
 
@@ -77,7 +77,7 @@ final class PausesAreTolerated implements Invariant {
 		if (subject == null || subject.mayLookCrashed(startId)) {
 			return null;
 		}
-		long leastNanos = (long) (subject.toleratedNanos() * (1 - CLOCK_GAIN_MAX));
+		long leastNanos = (long) (subject.toleratedNanos() * (1 - MAX_CLOCK_GAIN));
 		Long heardNanos = this.heard.getOrDefault(observer.index(), Map.of()).get(startId);
 		long silentNanos = (heardNanos != null) ? world.nowNanos() - heardNanos : Long.MAX_VALUE;
 		// A node that is paused or slow itself may not have read the answers yet.

@@ -21,17 +21,17 @@ public final class Validations {
 	 * of connected nodes. Another rule checks that all nodes of a group have equal view
 	 * hashes, so the remaining views need no check.
 	 */
-	private static final int VIEWS_MAX = 300;
+	private static final int MAX_VIEWS = 300;
 
-	private static final int QUEUE_MAX = 16;
+	private static final int MAX_QUEUE = 16;
 
 	/**
 	 * The traffic of nodes is compared only if it was measured for at least this many
 	 * seconds. In a shorter time, random differences are too large.
 	 */
-	private static final double LOAD_SECONDS_MIN = 30;
+	private static final double MIN_LOAD_SECONDS = 30;
 
-	private static final double LOAD_FACTOR_MAX = 2;
+	private static final double MAX_LOAD_FACTOR = 2;
 
 	/**
 	 * All nodes that can reach each other have equal view hashes and see exactly each
@@ -133,7 +133,7 @@ public final class Validations {
 
 	private static @Nullable String noFalsePositives(World world) {
 		for (List<Node> group : groups(world)) {
-			for (Node observer : group.subList(0, Math.min(group.size(), VIEWS_MAX))) {
+			for (Node observer : group.subList(0, Math.min(group.size(), MAX_VIEWS))) {
 				for (Node subject : group) {
 					MemberState state = observer.stateOf(subject);
 					if (state == null || !state.isLive()) {
@@ -149,7 +149,7 @@ public final class Validations {
 	private static @Nullable String loadIsFlat(World world) {
 		Statistics statistics = world.statistics();
 		double seconds = (world.nowNanos() - statistics.sinceNanos()) / 1e9;
-		if (seconds < LOAD_SECONDS_MIN) {
+		if (seconds < MIN_LOAD_SECONDS) {
 			return null;
 		}
 		long all = 0;
@@ -158,7 +158,7 @@ public final class Validations {
 		}
 		double mean = (double) all / world.nodes().size();
 		for (Node node : world.nodes()) {
-			if (statistics.bytesSent(node.index()) > LOAD_FACTOR_MAX * mean) {
+			if (statistics.bytesSent(node.index()) > MAX_LOAD_FACTOR * mean) {
 				return node.name() + " sends " + Math.round(statistics.bytesSent(node.index()) / seconds)
 						+ " B/s, a node on average " + Math.round(mean / seconds) + " B/s";
 			}
@@ -168,7 +168,7 @@ public final class Validations {
 
 	private static @Nullable String queuesAreSmall(World world) {
 		for (Node node : world.nodes()) {
-			if (node.isRunning() && node.engine().rumorsQueued() > QUEUE_MAX) {
+			if (node.isRunning() && node.engine().rumorsQueued() > MAX_QUEUE) {
 				return node.name() + " still has " + node.engine().rumorsQueued() + " rumors to send";
 			}
 			if (node.isRunning() && node.engine().suspicionsRunning() > 0) {

@@ -25,7 +25,7 @@ public final class ConnectionModel {
 	 * The maximum number of retransmissions of a frame before the connection breaks.
 	 * Together they take 12.6 s.
 	 */
-	private static final int RETRANSMISSIONS_MAX = 6;
+	private static final int MAX_RETRANSMISSIONS = 6;
 
 	/**
 	 * How long a connection must be unused before it may be closed to make room for
@@ -277,7 +277,7 @@ public final class ConnectionModel {
 		int worst = 0;
 		for (int sent = 0; sent <= length; sent += SEGMENT_BYTES) {
 			int losses = 0;
-			while (losses < RETRANSMISSIONS_MAX && this.random.chance(loss)) {
+			while (losses < MAX_RETRANSMISSIONS && this.random.chance(loss)) {
 				losses++;
 			}
 			worst = Math.max(worst, losses);
@@ -393,7 +393,7 @@ public final class ConnectionModel {
 	}
 
 	private void stall(long nowNanos, Connection connection, int direction, int packet, int attempt) {
-		if (attempt >= RETRANSMISSIONS_MAX) {
+		if (attempt >= MAX_RETRANSMISSIONS) {
 			this.packets.release(packet);
 			breakConnection(nowNanos, connection, direction, UnreachableReason.BROKEN);
 			return;

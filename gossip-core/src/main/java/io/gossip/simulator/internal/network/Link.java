@@ -8,7 +8,7 @@ final class Link {
 
 	private static final double TAIL_SHARE = 0.01;
 
-	private final long latencyMinNanos;
+	private final long minLatencyNanos;
 
 	private final long latencyAboveMinNanos;
 
@@ -34,10 +34,10 @@ final class Link {
 
 	Link(LinkSettings profile) {
 		this.profile = profile;
-		this.latencyMinNanos = profile.latencyMin().toNanos();
+		this.minLatencyNanos = profile.minLatency().toNanos();
 		this.latencyMeanNanos = profile.latencyMean().toNanos();
 		this.latencyTailNanos = profile.latencyTail().toNanos();
-		this.latencyAboveMinNanos = this.latencyMeanNanos - this.latencyMinNanos;
+		this.latencyAboveMinNanos = this.latencyMeanNanos - this.minLatencyNanos;
 		this.reorderingNanos = profile.reorderingDelay().toNanos();
 		this.clogNanos = profile.clogDuration().toNanos();
 		this.bytesPerNano = profile.bytesPerSecond() / 1e9;
@@ -58,7 +58,7 @@ final class Link {
 			return this.latencyMeanNanos + (long) (position * (this.latencyTailNanos - this.latencyMeanNanos));
 		}
 		long above = (long) (this.latencyAboveMinNanos * random.nextExponential());
-		return Math.min(this.latencyMinNanos + above, this.latencyTailNanos);
+		return Math.min(this.minLatencyNanos + above, this.latencyTailNanos);
 	}
 
 	/**

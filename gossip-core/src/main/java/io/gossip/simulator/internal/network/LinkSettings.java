@@ -6,7 +6,7 @@ import java.time.Duration;
  * The latency and fault characteristics of a network link in one direction. All shares
  * are fractions from 0 to 1.
  *
- * @param latencyMin the minimum latency
+ * @param minLatency the minimum latency
  * @param latencyMean the mean latency of ordinary packets. The time above the minimum is
  * exponentially distributed.
  * @param latencyTail the maximum latency. For one packet in a hundred, the latency is
@@ -23,14 +23,14 @@ import java.time.Duration;
  * @param bytesPerSecond the bandwidth of a TCP connection
  * @param largestDatagramBytes the maximum payload of a datagram; larger ones are lost
  */
-public record LinkSettings(Duration latencyMin, Duration latencyMean, Duration latencyTail, double loss,
+public record LinkSettings(Duration minLatency, Duration latencyMean, Duration latencyTail, double loss,
 		double duplication, double reordering, Duration reorderingDelay, double replay, double clog,
 		Duration clogDuration, long bytesPerSecond, int largestDatagramBytes) {
 
 	public LinkSettings {
-		if (latencyMin.isNegative() || latencyMin.compareTo(latencyMean) > 0
+		if (minLatency.isNegative() || minLatency.compareTo(latencyMean) > 0
 				|| latencyMean.compareTo(latencyTail) > 0) {
-			throw new IllegalArgumentException("latencies must not fall from minimum " + latencyMin + " over mean "
+			throw new IllegalArgumentException("latencies must not fall from minimum " + minLatency + " over mean "
 					+ latencyMean + " to tail " + latencyTail);
 		}
 		share("loss", loss);
@@ -65,14 +65,14 @@ public record LinkSettings(Duration latencyMin, Duration latencyMean, Duration l
 
 	/** Returns a copy with the given {@link #loss()}. */
 	public LinkSettings withLoss(double newLoss) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, newLoss, this.duplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, newLoss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
 	/** Returns a copy with the given {@link #duplication()}. */
 	public LinkSettings withDuplication(double newDuplication) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, newDuplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, this.loss, newDuplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
@@ -81,35 +81,35 @@ public record LinkSettings(Duration latencyMin, Duration latencyMean, Duration l
 	 * Returns a copy with the given {@link #reordering()} and {@link #reorderingDelay()}.
 	 */
 	public LinkSettings withReordering(double newReordering, Duration newDelay) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				newReordering, newDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
 	/** Returns a copy with the given {@link #replay()}. */
 	public LinkSettings withReplay(double newReplay) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, newReplay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
 	/** Returns a copy with the given {@link #clog()} and {@link #clogDuration()}. */
 	public LinkSettings withClog(double newClog, Duration newDuration) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, newClog, newDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
 	/** Returns a copy with the given {@link #bytesPerSecond()}. */
 	public LinkSettings withBytesPerSecond(long newBytesPerSecond) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, newBytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
 	/** Returns a copy with the given {@link #largestDatagramBytes()}. */
 	public LinkSettings withLargestDatagram(int bytes) {
-		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
+		return new LinkSettings(this.minLatency, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				bytes);
 	}

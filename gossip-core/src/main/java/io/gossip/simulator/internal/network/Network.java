@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Network {
 
-	private static final long REPLAY_MIN_NANOS = 1_000_000_000L;
+	private static final long MIN_REPLAY_NANOS = 1_000_000_000L;
 
-	private static final long REPLAY_MAX_NANOS = 30_000_000_000L;
+	private static final long MAX_REPLAY_NANOS = 30_000_000_000L;
 
 	/** A datagram that takes longer may miss the timeout of a ping. */
 	private static final long LATE_NANOS = 100_000_000L;
@@ -152,7 +152,7 @@ public final class Network {
 			this.events.push(nowNanos + again, EventKind.DATAGRAM, host, from.host(), this.packets.copy(packet), 0);
 		}
 		if (this.random.chance(link.replay)) {
-			long later = this.random.nextLong(REPLAY_MIN_NANOS, REPLAY_MAX_NANOS);
+			long later = this.random.nextLong(MIN_REPLAY_NANOS, MAX_REPLAY_NANOS);
 			this.events.push(nowNanos + later, EventKind.DATAGRAM, host, from.host(), this.packets.copy(packet), 0);
 		}
 	}

@@ -28,7 +28,7 @@ public final class NetworkEncryption {
 	 * The maximum number of nodes with the option {@code --encrypt real}. With more
 	 * nodes, the encryption would take too long.
 	 */
-	public static final int NODES_MAX = 100;
+	public static final int MAX_NODES = 100;
 
 	/** A key for simulations. It is public, so it protects nothing. */
 	public static final String KEY = Base64.getEncoder()

@@ -410,7 +410,7 @@ public final class Statistics implements Counters.Listener {
 	}
 
 	/** Returns the maximum number of bytes that a node sent within one second. */
-	public int bytesInOneSecondMax(int node) {
+	public int maxBytesInOneSecond(int node) {
 		return this.bursts.max(node);
 	}
 

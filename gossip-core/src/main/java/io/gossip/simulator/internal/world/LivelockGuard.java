@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Detects a node that runs its timers endlessly while virtual time stands still. */
 final class LivelockGuard {
 
-	private static final int TIMER_STEPS_MAX = 10_000;
+	private static final int MAX_TIMER_STEPS = 10_000;
 
 	private long instantNanos = -1;
 
@@ -25,8 +25,8 @@ final class LivelockGuard {
 			this.node = stepped.index();
 			this.steps = 0;
 		}
-		return (++this.steps > TIMER_STEPS_MAX)
-				? stepped.name() + " made " + TIMER_STEPS_MAX + " timer steps at one instant" : null;
+		return (++this.steps > MAX_TIMER_STEPS)
+				? stepped.name() + " made " + MAX_TIMER_STEPS + " timer steps at one instant" : null;
 	}
 
 }

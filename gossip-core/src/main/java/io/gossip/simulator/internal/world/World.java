@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class World {
 
 	/** The maximum number of datagrams that wait for a paused or slow process. */
-	private static final int DATAGRAMS_WAITING_MAX = 256;
+	private static final int MAX_DATAGRAMS_WAITING = 256;
 
 	/** The number of waiting packets that a process handles before its timers run. */
 	private static final int WORK_BATCH = 16;
@@ -246,7 +246,7 @@ public final class World {
 			process(node, kind, argument, packet, value, this.nowNanos);
 			return;
 		}
-		if (kind == EventKind.DATAGRAM && node.inputs().size() >= DATAGRAMS_WAITING_MAX) {
+		if (kind == EventKind.DATAGRAM && node.inputs().size() >= MAX_DATAGRAMS_WAITING) {
 			release(packet);
 			return;
 		}

@@ -26,7 +26,7 @@ class AllocationTests {
 
 	private static final int STEPS = 10_000;
 
-	private static final int RUNS_MAX = 64;
+	private static final int MAX_RUNS = 64;
 
 	private static final int QUIET_RUNS = 4;
 
@@ -97,7 +97,7 @@ class AllocationTests {
 	 */
 	private List<Long> allocatedByRuns() {
 		List<Long> bytes = new ArrayList<>();
-		for (int quiet = 0; quiet < QUIET_RUNS && bytes.size() < RUNS_MAX;) {
+		for (int quiet = 0; quiet < QUIET_RUNS && bytes.size() < MAX_RUNS;) {
 			this.allocated = 0;
 			this.datagrams = 0;
 			for (int step = 0; step < STEPS; step++) {

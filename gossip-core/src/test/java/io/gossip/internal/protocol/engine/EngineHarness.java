@@ -152,8 +152,8 @@ final class EngineHarness {
 	 * Runs until a condition holds or the time is up.
 	 * @return whether the condition holds
 	 */
-	boolean runUntil(BooleanSupplier condition, long nanosMax) {
-		long end = this.now + nanosMax;
+	boolean runUntil(BooleanSupplier condition, long maxNanos) {
+		long end = this.now + maxNanos;
 		while (!condition.getAsBoolean()) {
 			Node next = null;
 			for (Node node : this.nodes.values()) {

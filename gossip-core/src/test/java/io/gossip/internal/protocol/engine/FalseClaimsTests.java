@@ -149,7 +149,7 @@ class FalseClaimsTests {
 			this.liar.tell(this.node, (packet) -> packet.correction(MemberState.FAILED, ahead, startId + 1, ahead));
 		}
 		assertThat(this.node.engine.incarnation()).isOne();
-		assertThat(this.node.engine.self().contentVersion()).isLessThan(VersionWindow.DISTANCE_MAX);
+		assertThat(this.node.engine.self().contentVersion()).isLessThan(VersionWindow.MAX_DISTANCE);
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(200);
 	}
 
@@ -173,7 +173,7 @@ class FalseClaimsTests {
 		owner.engine.updateMetadata(harness.now, new TreeMap<>(Map.of("version", "2")));
 		MemberRecord self = (MemberRecord) owner.engine.self();
 		Member forged = new MemberRecord(self.id(), self.startId(), self.name(), harness.nextAddress(), self.zone(),
-				self.metadata(), self.contentVersion(), self.protocolMin(), self.protocolMax());
+				self.metadata(), self.contentVersion(), self.minProtocol(), self.maxProtocol());
 		// The liar answers connections at the wrong address, in the name of the owner.
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(65536),
 				PacketHeader.clusterIdOf(EngineHarness.CLUSTER));

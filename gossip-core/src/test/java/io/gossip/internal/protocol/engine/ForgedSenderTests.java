@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ForgedSenderTests {
 
-	private static final int USUAL_MAX = 1 << 28;
+	private static final int MAX_USUAL_VERSION = 1 << 28;
 
 	private static final long HEALED_WITHIN = 5 * EngineHarness.SECOND;
 
@@ -58,8 +58,8 @@ class ForgedSenderTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 1000, USUAL_MAX, USUAL_MAX + 1, USUAL_MAX + 64, WireLimits.VERSION_MAX - 2,
-			WireLimits.VERSION_MAX })
+	@ValueSource(ints = { 1, 1000, MAX_USUAL_VERSION, MAX_USUAL_VERSION + 1, MAX_USUAL_VERSION + 64,
+			WireLimits.MAX_VERSION - 2, WireLimits.MAX_VERSION })
 	void aForgedDepartureIsRefutedWithinSecondsAtAnyVersion(int version) {
 		this.others.forEach((node) -> leave(node, version));
 		assertHealed();
@@ -69,17 +69,18 @@ class ForgedSenderTests {
 	void aForgedDepartureIsRefutedEvenIfItsVersionRoseInSmallSteps() {
 		for (Node other : this.others) {
 			for (int step = 0; step < 50; step++) {
-				leave(other, USUAL_MAX + 64 * step);
+				leave(other, MAX_USUAL_VERSION + 64 * step);
 			}
 			for (int step = 0; step < 50; step++) {
-				leave(other, USUAL_MAX + step);
+				leave(other, MAX_USUAL_VERSION + step);
 			}
 		}
 		assertHealed();
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 2, USUAL_MAX, USUAL_MAX + 1, WireLimits.VERSION_MAX - 2, WireLimits.VERSION_MAX })
+	@ValueSource(
+			ints = { 2, MAX_USUAL_VERSION, MAX_USUAL_VERSION + 1, WireLimits.MAX_VERSION - 2, WireLimits.MAX_VERSION })
 	void aForgedAddressIsCorrectedWithinSecondsAtAnyVersion(int version) {
 		Address attacker = this.harness.nextAddress();
 		Member forged = new MemberRecord(this.self.id(), this.self.startId(), this.self.name(), attacker,
@@ -90,7 +91,7 @@ class ForgedSenderTests {
 
 	@Test
 	void aMemberForcedToAnUnusuallyHighVersionCanRestart() {
-		this.others.forEach((node) -> leave(node, USUAL_MAX));
+		this.others.forEach((node) -> leave(node, MAX_USUAL_VERSION));
 		assertHealed();
 		this.harness.crash(this.victim);
 		this.harness.run(EngineHarness.SECOND);
@@ -104,7 +105,7 @@ class ForgedSenderTests {
 
 	@Test
 	void aCrashOfAMemberForcedToAnUnusuallyHighVersionIsDetected() {
-		this.others.forEach((node) -> leave(node, USUAL_MAX));
+		this.others.forEach((node) -> leave(node, MAX_USUAL_VERSION));
 		assertHealed();
 		this.harness.crash(this.victim);
 		assertThat(this.harness.runUntil(

@@ -8,11 +8,11 @@ import io.gossip.internal.protocol.wire.WireLimits;
  */
 final class FuzzInput {
 
-	private static final int[] VERSIONS = { 0, 1, 2, 3, 4, 100, 1_000, 100_000, WireLimits.VERSION_MAX - 3,
-			WireLimits.VERSION_MAX - 2, WireLimits.VERSION_MAX - 1, WireLimits.VERSION_MAX };
+	private static final int[] VERSIONS = { 0, 1, 2, 3, 4, 100, 1_000, 100_000, WireLimits.MAX_VERSION - 3,
+			WireLimits.MAX_VERSION - 2, WireLimits.MAX_VERSION - 1, WireLimits.MAX_VERSION };
 
 	private static final int[] AGES = { 0, 1, 200, 5_000, 60_000, 3_600_000, 24 * 3_600_000 - 1, 80_000_000,
-			WireLimits.AGE_MILLIS_MAX - 1, WireLimits.AGE_MILLIS_MAX };
+			WireLimits.MAX_AGE_MILLIS - 1, WireLimits.MAX_AGE_MILLIS };
 
 	private final byte[] bytes;
 

@@ -34,7 +34,7 @@ public final class FuzzedEngine {
 	private static final long MILLI = 1_000_000L;
 
 	/** The maximum number of steps in a script. The rest of the input is ignored. */
-	private static final int STEPS_MAX = 400;
+	private static final int MAX_STEPS = 400;
 
 	private final FuzzInput input;
 
@@ -62,7 +62,7 @@ public final class FuzzedEngine {
 
 	private void play() {
 		start();
-		for (int steps = 0; steps < STEPS_MAX && !this.input.isAtEnd(); steps++) {
+		for (int steps = 0; steps < MAX_STEPS && !this.input.isAtEnd(); steps++) {
 			act();
 			this.node.settle();
 		}

@@ -178,7 +178,7 @@ final class FuzzedMessages {
 
 	/** Returns a share of a snapshot, or the whole snapshot. */
 	SnapshotShare share() {
-		int count = this.input.octet() % (SnapshotShare.COUNT_MAX + 1);
+		int count = this.input.octet() % (SnapshotShare.MAX_COUNT + 1);
 		return new SnapshotShare(this.input.octet() % Math.max(count, 1), count);
 	}
 

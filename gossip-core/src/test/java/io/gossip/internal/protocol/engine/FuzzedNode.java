@@ -34,19 +34,19 @@ final class FuzzedNode implements Effects {
 
 	static final Address ADDRESS = Address.ofIpv4(0x0A000001, 7946);
 
-	private static final int PACKETS_PER_STEP_MAX = 256;
+	private static final int MAX_PACKETS_PER_STEP = 256;
 
 	/**
 	 * The maximum number of events in a step. A frame of 64 KiB cannot cause more, with
 	 * at most two events for each record.
 	 */
-	private static final int EVENTS_PER_STEP_MAX = 4096;
+	private static final int MAX_EVENTS_PER_STEP = 4096;
 
 	/**
 	 * The maximum number of timer steps at one point in time. More of them mean an
 	 * endless loop.
 	 */
-	private static final int STEPS_AT_ONCE_MAX = 256;
+	private static final int MAX_STEPS_AT_ONCE = 256;
 
 	private static final int SENT_REMEMBERED = 32;
 
@@ -102,8 +102,8 @@ final class FuzzedNode implements Effects {
 		this.packets = 0;
 		this.events = 0;
 		input.run();
-		require(this.packets <= PACKETS_PER_STEP_MAX, "packets in a step", this.packets);
-		require(this.events <= EVENTS_PER_STEP_MAX, "events in a step", this.events);
+		require(this.packets <= MAX_PACKETS_PER_STEP, "packets in a step", this.packets);
+		require(this.events <= MAX_EVENTS_PER_STEP, "events in a step", this.events);
 		require(this.engine.rumorsQueued() <= this.limits.get(AdvancedSettings.MAX_RUMORS), "rumors",
 				this.engine.rumorsQueued());
 		require(this.engine.messagesQueued() <= this.limits.get(AdvancedSettings.MAX_QUEUED_BROADCASTS), "messages",
@@ -143,7 +143,7 @@ final class FuzzedNode implements Effects {
 	void settle() {
 		int steps = 0;
 		while (this.engine.nextDeadline() != GossipEngine.NO_DEADLINE && this.engine.nextDeadline() - this.now <= 0) {
-			require(++steps <= STEPS_AT_ONCE_MAX, "steps at one time", steps);
+			require(++steps <= MAX_STEPS_AT_ONCE, "steps at one time", steps);
 			step(() -> this.engine.onTimer(this.now));
 		}
 	}

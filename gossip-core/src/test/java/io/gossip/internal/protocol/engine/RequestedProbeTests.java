@@ -49,7 +49,7 @@ class RequestedProbeTests {
 	void theNumberOfDoubtedMembersThatAreProbedPerSecondIsLimited() {
 		this.node.join();
 		List<TestPeer> peers = new ArrayList<>();
-		for (int i = 0; i < 2 * RequestedProbes.PER_SECOND_MAX; i++) {
+		for (int i = 0; i < 2 * RequestedProbes.MAX_PER_SECOND; i++) {
 			TestPeer peer = this.harness.peer("p" + i);
 			peer.introduce(this.node);
 			peers.add(peer);
@@ -59,9 +59,9 @@ class RequestedProbeTests {
 			doubt(peer.id);
 			this.harness.run(5 * EngineHarness.MILLI);
 		});
-		assertThat(this.node.drops(DropReason.RATE_LIMIT)).isBetween(1, RequestedProbes.PER_SECOND_MAX);
+		assertThat(this.node.drops(DropReason.RATE_LIMIT)).isBetween(1, RequestedProbes.MAX_PER_SECOND);
 		assertThat(peers.stream().filter((peer) -> peer.inbox.stream().anyMatch((packet) -> packet.tells("ping "))))
-			.hasSizeGreaterThanOrEqualTo(RequestedProbes.PER_SECOND_MAX / 2);
+			.hasSizeGreaterThanOrEqualTo(RequestedProbes.MAX_PER_SECOND / 2);
 	}
 
 	@Test

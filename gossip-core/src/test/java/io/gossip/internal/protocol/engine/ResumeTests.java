@@ -40,7 +40,7 @@ class ResumeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { -1, WireLimits.VERSION_MAX - 1, Integer.MAX_VALUE })
+	@ValueSource(ints = { -1, WireLimits.MAX_VERSION - 1, Integer.MAX_VALUE })
 	void impossibleVersionsAreRefused(int version) {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.node.engine.resumeFrom(version, 1));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.node.engine.resumeFrom(1, version));

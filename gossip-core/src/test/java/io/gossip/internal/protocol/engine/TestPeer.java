@@ -114,7 +114,7 @@ final class TestPeer {
 			}
 			else if (this.testifies && line.startsWith("witnessRequest ")) {
 				long subject = Long.parseLong(line.substring("witnessRequest ".length()));
-				answer(packet, (answer) -> answer.witness(subject, WireLimits.AGE_MILLIS_MAX));
+				answer(packet, (answer) -> answer.witness(subject, WireLimits.MAX_AGE_MILLIS));
 			}
 		}
 	}

@@ -54,7 +54,7 @@ class UserMessagesTests {
 		node.join();
 		introduced(node, 3);
 		this.harness.run(5 * EngineHarness.SECOND);
-		node.engine.broadcast(this.harness.now, body("t", WireLimits.BROADCAST_BYTES_MAX - 1));
+		node.engine.broadcast(this.harness.now, body("t", WireLimits.MAX_BROADCAST_BYTES - 1));
 		this.harness.run(5 * EngineHarness.SECOND);
 		assertThat(broadcasts(node)).isPositive();
 	}

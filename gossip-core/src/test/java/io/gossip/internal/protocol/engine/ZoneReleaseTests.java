@@ -50,7 +50,7 @@ class ZoneReleaseTests {
 	}
 
 	private List<TestPeer> inventZones() {
-		return IntStream.range(1, ZoneIndex.ZONES_MAX).mapToObj((i) -> join("invented" + i, 1).get(0)).toList();
+		return IntStream.range(1, ZoneIndex.MAX_ZONES).mapToObj((i) -> join("invented" + i, 1).get(0)).toList();
 	}
 
 	private void moveHome(TestPeer peer) {

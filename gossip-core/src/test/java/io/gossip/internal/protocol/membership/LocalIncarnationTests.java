@@ -26,9 +26,9 @@ class LocalIncarnationTests {
 
 	@Test
 	void theHighestVersionOnTheWireIsFollowedByTheFirst() {
-		this.versions.raiseAbove(WireLimits.VERSION_MAX - 1);
-		assertThat(this.versions.incarnation()).isEqualTo(WireLimits.VERSION_MAX);
-		this.versions.raiseAbove(WireLimits.VERSION_MAX);
+		this.versions.raiseAbove(WireLimits.MAX_VERSION - 1);
+		assertThat(this.versions.incarnation()).isEqualTo(WireLimits.MAX_VERSION);
+		this.versions.raiseAbove(WireLimits.MAX_VERSION);
 		assertThat(this.versions.incarnation()).isEqualTo(LocalIncarnation.FIRST);
 	}
 

@@ -30,11 +30,11 @@ class ZoneIndexTests {
 
 	@Test
 	void zonesBeyondTheLimitCountAsNone() {
-		for (int i = 1; i <= ZoneIndex.ZONES_MAX; i++) {
+		for (int i = 1; i <= ZoneIndex.MAX_ZONES; i++) {
 			assertThat(this.index.acquire(new Zone("zone-" + i))).isEqualTo(i);
 		}
 		assertThat(this.index.acquire(new Zone("one-too-many"))).isZero();
-		assertThat(this.index.count()).isEqualTo(ZoneIndex.ZONES_MAX);
+		assertThat(this.index.count()).isEqualTo(ZoneIndex.MAX_ZONES);
 	}
 
 	@Test

@@ -93,7 +93,7 @@ class RingNeighboursTests {
 	}
 
 	private static Set<Integer> successors(RingNeighbours rings) {
-		int[] slots = new int[RingNeighbours.RINGS_MAX];
+		int[] slots = new int[RingNeighbours.MAX_RINGS];
 		int count = rings.successors(slots);
 		Set<Integer> successors = new HashSet<>();
 		for (int i = 0; i < count; i++) {

@@ -91,7 +91,7 @@ class AnnouncedPausesTests {
 
 	@Test
 	void theNumberOfPausesIsLimitedAndEndedOnesMakeRoom() {
-		for (int slot = 1; slot <= AnnouncedPauses.PAUSES_MAX; slot++) {
+		for (int slot = 1; slot <= AnnouncedPauses.MAX_PAUSES; slot++) {
 			announce(0, slot, 1, 1000 + slot);
 		}
 		announce(0, 99, 1, 5000);

@@ -42,15 +42,15 @@ class FlapDampingTests {
 
 	@Test
 	void theNumberOfMembersIsLimitedAndTheOldestIsForgottenFirst() {
-		for (int i = 0; i < FlapDamping.MEMBERS_MAX; i++) {
+		for (int i = 0; i < FlapDamping.MAX_MEMBERS; i++) {
 			assertThat(this.damping.onReturn(i, 100 + i, 0)).isTrue();
 		}
 		assertThat(this.damping.onReturn(200, 100 + 1, 0)).as("this member is already remembered").isTrue();
 		assertThat(this.damping.onReturn(1, 100 + 1, 0)).isTrue();
-		assertThat(this.damping.onReturn(FlapDamping.MEMBERS_MAX, 100 + FlapDamping.MEMBERS_MAX, 0)).isFalse();
+		assertThat(this.damping.onReturn(FlapDamping.MAX_MEMBERS, 100 + FlapDamping.MAX_MEMBERS, 0)).isFalse();
 		assertThat(this.damping.factor(200, 100, 0)).isEqualTo(1);
 		assertThat(this.damping.factor(200, 101, 0)).isEqualTo(4);
-		assertThat(this.damping.factor(200, 100 + FlapDamping.MEMBERS_MAX, 0)).isEqualTo(4);
+		assertThat(this.damping.factor(200, 100 + FlapDamping.MAX_MEMBERS, 0)).isEqualTo(4);
 	}
 
 	@Test

@@ -25,9 +25,9 @@ class ValueTableTests {
 
 	private static final int HISTORIES = 100_000;
 
-	private static final int NODES_MAX = 4;
+	private static final int MAX_NODES = 4;
 
-	private static final int STEPS_MAX = 24;
+	private static final int MAX_STEPS = 24;
 
 	private static final int KEYS = 2;
 
@@ -73,10 +73,10 @@ class ValueTableTests {
 
 	private static List<ValueTable> play(SplittableRandom random) {
 		List<ValueTable> tables = new ArrayList<>();
-		for (int i = random.nextInt(2, NODES_MAX + 1); i > 0; i--) {
+		for (int i = random.nextInt(2, MAX_NODES + 1); i > 0; i--) {
 			tables.add(new ValueTable());
 		}
-		for (int step = random.nextInt(STEPS_MAX); step > 0; step--) {
+		for (int step = random.nextInt(MAX_STEPS); step > 0; step--) {
 			int node = random.nextInt(tables.size());
 			ValueTable table = tables.get(node);
 			String key = "key-" + random.nextInt(KEYS);
@@ -159,12 +159,12 @@ class ValueTableTests {
 
 	@Test
 	void theLargestChangeFitsADatagramOfItsSizeAndThePacketOverhead() {
-		String key = "k".repeat(WireLimits.VALUE_KEY_BYTES_MAX);
-		String value = "v".repeat(WireLimits.VALUE_BYTES_MAX - key.length());
-		ValueEntry entry = ValueEntry.of(key, value, ValueEntry.TIMESTAMP_MAX, -1, "w".repeat(100), 0);
+		String key = "k".repeat(WireLimits.MAX_VALUE_KEY_BYTES);
+		String value = "v".repeat(WireLimits.MAX_VALUE_BYTES - key.length());
+		ValueEntry entry = ValueEntry.of(key, value, ValueEntry.MAX_TIMESTAMP, -1, "w".repeat(100), 0);
 		int unencryptedBytes = entry.body.length + Values.PACKET_BYTES - 64;
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(unencryptedBytes), 1);
-		packet.start(unencryptedBytes, -1, -1, -1, WireLimits.VERSION_MAX);
+		packet.start(unencryptedBytes, -1, -1, -1, WireLimits.MAX_VERSION);
 		assertThat(Values.write(packet, DAY, entry.writer, 0, entry.body)).isTrue();
 		checked(body(entry, 0));
 	}

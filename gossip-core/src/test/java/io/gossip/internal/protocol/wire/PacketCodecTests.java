@@ -61,7 +61,7 @@ class PacketCodecTests {
 
 	@Test
 	void theHeaderIsDecodedAsItWasEncoded() {
-		this.encoder.start(100, -5, 77, 0xCAFEBABE, WireLimits.VERSION_MAX);
+		this.encoder.start(100, -5, 77, 0xCAFEBABE, WireLimits.MAX_VERSION);
 		this.encoder.viewHash(Long.MIN_VALUE);
 		this.encoder.markSecondHand();
 		this.encoder.ping(1);
@@ -71,7 +71,7 @@ class PacketCodecTests {
 		assertThat(header.destination()).isEqualTo(-5);
 		assertThat(header.sender()).isEqualTo(77);
 		assertThat(header.startId()).isEqualTo(0xCAFEBABE);
-		assertThat(header.incarnation()).isEqualTo(WireLimits.VERSION_MAX);
+		assertThat(header.incarnation()).isEqualTo(WireLimits.MAX_VERSION);
 		assertThat(header.hasViewHash()).isTrue();
 		assertThat(header.viewHash()).isEqualTo(Long.MIN_VALUE);
 		assertThat(header.isSecondHand()).isTrue();
@@ -108,7 +108,7 @@ class PacketCodecTests {
 		this.encoder.start(100, -1, -1, -1, 3);
 		this.encoder.viewHash(-1);
 		assertThat(this.encoder.length()).isLessThanOrEqualTo(39);
-		this.encoder.start(100, -1, -1, -1, WireLimits.VERSION_MAX);
+		this.encoder.start(100, -1, -1, -1, WireLimits.MAX_VERSION);
 		this.encoder.viewHash(-1);
 		assertThat(this.encoder.length()).isLessThanOrEqualTo(43);
 	}
@@ -116,10 +116,10 @@ class PacketCodecTests {
 	@Test
 	void theLargestRecordIsDecodedAsItWasEncoded() {
 		SortedMap<String, String> metadata = new TreeMap<>();
-		metadata.put("k".repeat(WireLimits.METADATA_KEY_BYTES_MAX), "");
-		metadata.put("z", "v".repeat(WireLimits.METADATA_BYTES_MAX - 4 - 3 - WireLimits.METADATA_KEY_BYTES_MAX - 2));
+		metadata.put("k".repeat(WireLimits.MAX_METADATA_KEY_BYTES), "");
+		metadata.put("z", "v".repeat(WireLimits.MAX_METADATA_BYTES - 4 - 3 - WireLimits.MAX_METADATA_KEY_BYTES - 2));
 		Member member = new MemberRecord(new NodeId(-1), -1, "n".repeat(128), new Address(-1, -1, 65535),
-				new Zone("ä".repeat(32)), metadata, WireLimits.VERSION_MAX, 1, 255);
+				new Zone("ä".repeat(32)), metadata, WireLimits.MAX_VERSION, 1, 255);
 		List<String> expected = new ArrayList<>();
 		start(12 * 1024);
 		assertThat(PacketSamples.addRecord(this.encoder, member, new Random(1), expected)).isTrue();
@@ -129,7 +129,7 @@ class PacketCodecTests {
 	@Test
 	void aRecordWithTheMostMetadataEntriesIsDecodedAsItWasEncoded() {
 		SortedMap<String, String> metadata = new TreeMap<>();
-		for (int i = 0; i < WireLimits.METADATA_ENTRIES_MAX; i++) {
+		for (int i = 0; i < WireLimits.MAX_METADATA_ENTRIES; i++) {
 			metadata.put("k" + i, "v" + i);
 		}
 		Member member = new MemberRecord(new NodeId(1), 1, "n", Address.ofIpv4(1, 1), Zone.NONE, metadata, 1, 1, 1);
@@ -149,7 +149,7 @@ class PacketCodecTests {
 			int before = this.encoder.length();
 			PacketSamples.addRecord(this.encoder, member, random, new ArrayList<>());
 			assertThat(this.encoder.length() - before).as("seed %d round %d", seed, round)
-				.isLessThanOrEqualTo(PacketEncoder.recordLengthMax(member));
+				.isLessThanOrEqualTo(PacketEncoder.maxRecordLength(member));
 		}
 	}
 
@@ -178,7 +178,7 @@ class PacketCodecTests {
 	void exactlyAsManyHashesFitAsThePacketReports() {
 		for (int budget = 576; budget <= 1400; budget++) {
 			start(budget);
-			int room = this.encoder.leavesHashesMax();
+			int room = this.encoder.maxLeavesHashes();
 			assertThat(this.encoder.leaves(15, 0xFFFF, true, room + 1)).as("one more than %d", room).isFalse();
 			assertThat(this.encoder.leaves(15, 0xFFFF, true, room)).as("%d", room).isTrue();
 			for (int i = 0; i < room; i++) {

@@ -35,7 +35,7 @@ final class PacketSamples {
 			case ACK -> note(packet.ack(sequence), expected, "ack " + sequence);
 			case JOIN -> {
 				boolean isReferred = random.nextBoolean();
-				int members = number(random, WireLimits.VERSION_MAX);
+				int members = number(random, WireLimits.MAX_VERSION);
 				SnapshotShare share = share(random);
 				yield note(packet.join(sequence, isReferred, members, share), expected,
 						"join " + sequence + " " + isReferred + " " + members + " " + share);
@@ -46,7 +46,7 @@ final class PacketSamples {
 			case RELAYED_ACK ->
 				note(packet.relayedAck(sequence, target), expected, "relayedAck " + sequence + " " + target);
 			case PING_REQUEST -> {
-				int budget = number(random, WireLimits.AGE_MILLIS_MAX);
+				int budget = number(random, WireLimits.MAX_AGE_MILLIS);
 				yield note(packet.pingRequest(sequence, target, budget), expected,
 						"pingRequest " + sequence + " " + target + " " + budget);
 			}
@@ -54,14 +54,14 @@ final class PacketSamples {
 			case RECORD -> addRecord(packet, member(random), random, expected);
 			case RECORD_REQUEST -> note(packet.recordRequest(target), expected, "recordRequest " + target);
 			case NOTICE -> {
-				int content = number(random, WireLimits.VERSION_MAX);
+				int content = number(random, WireLimits.MAX_VERSION);
 				yield note(packet.notice(target, sequence, content), expected,
 						"notice " + target + " " + sequence + " " + content);
 			}
 			case WITNESS_REQUEST -> note(packet.witnessRequest(target), expected, "witnessRequest " + target);
 			case BROADCAST -> {
 				Claim claim = Claim.generate(random);
-				byte[] body = body(random, WireLimits.BROADCAST_BYTES_MAX);
+				byte[] body = body(random, WireLimits.MAX_BROADCAST_BYTES);
 				yield note(packet.broadcast(target, claim.startId, claim.incarnation, claim.age, body), expected,
 						"broadcast " + target + " " + claim.startId + " " + claim.incarnation + " " + claim.age + " "
 								+ Arrays.toString(body));
@@ -72,7 +72,7 @@ final class PacketSamples {
 			}
 			case ZONE_UNREACHABLE -> note(packet.zoneUnreachable(target), expected, "zoneUnreachable " + target);
 			case WITNESS -> {
-				int ago = number(random, WireLimits.AGE_MILLIS_MAX);
+				int ago = number(random, WireLimits.MAX_AGE_MILLIS);
 				yield note(packet.witness(target, ago), expected, "witness " + target + " " + ago);
 			}
 			case SNAPSHOT -> addSnapshot(packet, sequence, random.nextBoolean(), share(random), expected);
@@ -104,7 +104,7 @@ final class PacketSamples {
 						claim.accuser), expected, "liveness " + target + " " + claim.text());
 			}
 			case ACCUSATION -> {
-				int silent = number(random, WireLimits.AGE_MILLIS_MAX);
+				int silent = number(random, WireLimits.MAX_AGE_MILLIS);
 				boolean hasCrashed = random.nextBoolean();
 				yield note(
 						packet.accusation(target, claim.incarnation, claim.startId, claim.age, claim.accuser, silent,
@@ -113,12 +113,12 @@ final class PacketSamples {
 								+ claim.age + " " + claim.accuser + " " + silent + " " + hasCrashed);
 			}
 			case PAUSE -> {
-				int number = number(random, WireLimits.VERSION_MAX);
+				int number = number(random, WireLimits.MAX_VERSION);
 				yield note(packet.pause(target, claim.incarnation, claim.startId, number, claim.age), expected, "pause "
 						+ target + " " + claim.incarnation + " " + claim.startId + " " + number + " " + claim.age);
 			}
 			case CORRECTION -> {
-				int content = number(random, WireLimits.VERSION_MAX);
+				int content = number(random, WireLimits.MAX_VERSION);
 				yield note(packet.correction(claim.state, claim.incarnation, claim.startId, content), expected,
 						"correction " + claim.state + " " + claim.incarnation + " " + claim.startId + " " + content);
 			}
@@ -133,14 +133,14 @@ final class PacketSamples {
 		return note(fits, expected, "record " + member.id().value() + " " + claim.text() + " " + text(member));
 	}
 
-	private static byte[] body(RandomGenerator random, int bytesMax) {
-		byte[] payload = new byte[random.nextInt(bytesMax - 16)];
+	private static byte[] body(RandomGenerator random, int maxBytes) {
+		byte[] payload = new byte[random.nextInt(maxBytes - 16)];
 		random.nextBytes(payload);
 		return MessageBody.encode("topic-" + random.nextInt(100), payload);
 	}
 
 	private static SnapshotShare share(RandomGenerator random) {
-		int count = random.nextInt(SnapshotShare.COUNT_MAX + 1);
+		int count = random.nextInt(SnapshotShare.MAX_COUNT + 1);
 		return new SnapshotShare((count == 0) ? 0 : random.nextInt(count), count);
 	}
 
@@ -188,7 +188,7 @@ final class PacketSamples {
 	private static boolean addVersions(PacketEncoder packet, RandomGenerator random, List<String> expected) {
 		Claim claim = Claim.generate(random);
 		long subject = identity(random);
-		int content = number(random, WireLimits.VERSION_MAX);
+		int content = number(random, WireLimits.MAX_VERSION);
 
 		return note(packet.versions(subject, claim.state, claim.incarnation, claim.startId, content), expected,
 				"versions " + subject + " " + claim.state + " " + claim.incarnation + " " + claim.startId + " "
@@ -211,10 +211,10 @@ final class PacketSamples {
 		}
 		return new MemberRecord(new NodeId(identity(random)), random.nextInt(), word(random, 1 + random.nextInt(16)),
 				address, random.nextBoolean() ? Zone.NONE : new Zone(word(random, 1 + random.nextInt(8))), metadata,
-				number(random, WireLimits.VERSION_MAX), 1, 1 + random.nextInt(255),
+				number(random, WireLimits.MAX_VERSION), 1, 1 + random.nextInt(255),
 				random.nextBoolean() ? MemberRecord.USUAL_PAUSE_MILLIS
-						: number(random, WireLimits.TOLERATED_PAUSE_MILLIS_MAX),
-				random.ints(random.nextInt(WireLimits.PREDECESSORS_MAX + 1)).boxed().toList(), random.nextInt(3) - 1);
+						: number(random, WireLimits.MAX_TOLERATED_PAUSE_MILLIS),
+				random.ints(random.nextInt(WireLimits.MAX_PREDECESSORS + 1)).boxed().toList(), random.nextInt(3) - 1);
 	}
 
 	static String word(RandomGenerator random, int points) {
@@ -240,8 +240,8 @@ final class PacketSamples {
 	static String text(Member any) {
 		MemberRecord member = (MemberRecord) any;
 		return member.id() + "|" + member.startId() + "|" + member.name() + "|" + member.address() + "|" + member.zone()
-				+ "|" + member.metadata() + "|" + member.contentVersion() + "|" + member.protocolMin() + "|"
-				+ member.protocolMax() + "|" + member.toleratedPauseMillis() + "|" + member.predecessors();
+				+ "|" + member.metadata() + "|" + member.contentVersion() + "|" + member.minProtocol() + "|"
+				+ member.maxProtocol() + "|" + member.toleratedPauseMillis() + "|" + member.predecessors();
 	}
 
 	/** Returns exactly the bytes of the packet. */
@@ -255,8 +255,8 @@ final class PacketSamples {
 		static Claim generate(RandomGenerator random) {
 			MemberState state = MemberState.of(random.nextInt(4));
 			boolean accused = state == MemberState.SUSPECT || state == MemberState.FAILED;
-			return new Claim(state, number(random, WireLimits.VERSION_MAX), random.nextInt(),
-					number(random, WireLimits.AGE_MILLIS_MAX), accused ? random.nextLong() : 0);
+			return new Claim(state, number(random, WireLimits.MAX_VERSION), random.nextInt(),
+					number(random, WireLimits.MAX_AGE_MILLIS), accused ? random.nextLong() : 0);
 		}
 
 		String text() {

@@ -14,7 +14,7 @@ class SnapshotShareTests {
 
 	@Test
 	void everyMemberBelongsToExactlyOneShare() {
-		for (int count = 1; count <= SnapshotShare.COUNT_MAX; count++) {
+		for (int count = 1; count <= SnapshotShare.MAX_COUNT; count++) {
 			for (long id : new long[] { 1, -1, Long.MIN_VALUE, Long.MAX_VALUE, this.random.nextLong() }) {
 				int shares = count;
 				assertThat(IntStream.range(0, shares).filter((i) -> new SnapshotShare(i, shares).includes(id)))
@@ -26,7 +26,7 @@ class SnapshotShareTests {
 
 	@Test
 	void sharesAreOfAboutTheSameSize() {
-		int[] sizes = new int[SnapshotShare.COUNT_MAX];
+		int[] sizes = new int[SnapshotShare.MAX_COUNT];
 		for (int member = 0; member < 100 * sizes.length; member++) {
 			long id = this.random.nextLong();
 			sizes[IntStream.range(0, sizes.length)

@@ -8,7 +8,7 @@ import { ago, count, digits, span } from './words.js';
 const HOST_AND_PORT = /^([a-z\d][a-z\d.-]{0,252}|\[[a-f\d:]{2,39}\]):[1-9]\d{0,4}$/i;
 
 /** The most services, and the most versions of each, that are listed. */
-const LISTED_MAX = 9;
+const MAX_LISTED = 9;
 
 /**
  * Returns a link to this page on another member, or nothing if that member names no host and port that have the form
@@ -38,7 +38,7 @@ export const happened = (cluster) => [
 	html('h2', {}, 'What happened'),
 	lines(cluster, cluster.events),
 	html('h2', {}, 'What runs'),
-	html('ul', {}, services(cluster).slice(0, LISTED_MAX).map(running)),
+	html('ul', {}, services(cluster).slice(0, MAX_LISTED).map(running)),
 	owners(cluster),
 	values(cluster)
 ];
@@ -66,7 +66,7 @@ const owners = ({ ownership: { keys, ineligibleReason }, named }) => keys.length
 /** Returns who set the cluster values that changed last. */
 const values = ({ values, time }) => values.length > 0 && [
 	html('h2', {}, 'Who set what'),
-	html('ul', {}, values.slice(0, LISTED_MAX).map((value) => html('li', {},
+	html('ul', {}, values.slice(0, MAX_LISTED).map((value) => html('li', {},
 		html('div', {}, html('b', {}, value.key), ` = ${value.value}`, html('small', {}, `set by ${value.writer}`)),
 		html('time', { title: value.time }, ago(Date.parse(time) - Date.parse(value.time))))))
 ];
@@ -81,7 +81,7 @@ function running({ name, versions, size }) {
 			width: `${100 * part / size}%` }));
 		from += part;
 	}
-	const names = versions.slice(0, LISTED_MAX).filter(([version]) => version).map(([version, part]) =>
+	const names = versions.slice(0, MAX_LISTED).filter(([version]) => version).map(([version, part]) =>
 		button({ 'data-find': `${service} version=${JSON.stringify(version)}` }, version,
 			part < size && `: ${digits(part)}`));
 	return html('li', { class: 'running' }, button({ 'data-find': service }, name), digits(size),

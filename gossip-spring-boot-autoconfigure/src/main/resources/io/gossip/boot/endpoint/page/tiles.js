@@ -11,10 +11,10 @@ const PAD = 10;
 
 const HEAD = 30;
 
-const ZONES_MAX = 24;
+const MAX_ZONES = 24;
 
 /** More arrows than this hide what they point at. */
-const ARROWS_MAX = 24;
+const MAX_ARROWS = 24;
 
 /** A tile shows a name if it has this width and height. */
 const NAMED = { w: 160, h: 42, highest: 72 };
@@ -40,7 +40,7 @@ export function tiles(cluster, { width, height }, marked) {
 
 /** Merges the smallest zones into one if there are too many to draw. */
 function merged(zones) {
-	const rest = [...zones].sort((a, b) => b.members.length - a.members.length).slice(ZONES_MAX - 1);
+	const rest = [...zones].sort((a, b) => b.members.length - a.members.length).slice(MAX_ZONES - 1);
 	return rest.length < 2 ? zones : [...zones.filter((zone) => !rest.includes(zone)),
 		{ name: `${rest.length} more zones`, reachable: true, members: rest.flatMap((zone) => zone.members) }];
 }
@@ -127,7 +127,7 @@ function squares(places, marked) {
 /** Draws who suspects whom. Among squares, only a marked suspect has arrows from all of its accusers. */
 function arrows(places, marked, isNamed) {
 	const of = new Map(places.map((place) => [place.member.name, place]));
-	const suspects = places.filter(({ member }) => member.accusers.length && !member.isCut).slice(0, ARROWS_MAX);
+	const suspects = places.filter(({ member }) => member.accusers.length && !member.isCut).slice(0, MAX_ARROWS);
 	return suspects.flatMap((to, i) => {
 		const isMarked = [marked.open, marked.cursor].includes(to.member.id);
 		const accusers = to.member.accusers.map((name) => of.get(name)).filter(Boolean);

@@ -7,7 +7,7 @@ import { digits, span } from './words.js';
 
 const STEPS_SECONDS = [15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600];
 
-const LANES_MAX = 6;
+const MAX_LANES = 6;
 
 const LANE = 26;
 
@@ -50,15 +50,15 @@ export function times(cluster, width, isSmall) {
 /** Returns the zones that had the last events. If there is room, others follow. */
 function busiest(zones, names) {
 	const rank = ({ name }) => (names.includes(name) ? names.indexOf(name) : names.length);
-	const chosen = [...zones].sort((a, b) => rank(a) - rank(b)).slice(0, LANES_MAX);
+	const chosen = [...zones].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_LANES);
 	return zones.filter((zone) => chosen.includes(zone));
 }
 
 /** Returns all members of a tiny cluster, else those with an event, else this node. */
 function changed(members, shown) {
 	const ids = new Set(shown.map(({ event }) => event.id));
-	const found = members.filter(({ id }) => members.length < LANES_MAX || ids.has(id));
-	return (found.length ? found : members.filter((member) => member.isSelf)).slice(0, LANES_MAX);
+	const found = members.filter(({ id }) => members.length < MAX_LANES || ids.has(id));
+	return (found.length ? found : members.filter((member) => member.isSelf)).slice(0, MAX_LANES);
 }
 
 /** Draws the states of one member: a bar for each, and a symbol at each change. */

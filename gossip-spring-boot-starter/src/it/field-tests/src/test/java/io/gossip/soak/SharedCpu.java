@@ -22,7 +22,7 @@ class SharedCpu {
 	static final List<String> JVM_OPTIONS = List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=0");
 
 	/** Keeps every operation well within the limit of {@link ProgressCheck}. */
-	private static final int SLOWDOWN_MAX = 5;
+	private static final int MAX_SLOWDOWN = 5;
 
 	/**
 	 * The main thread starts the node next, whose thread inherits its priority. Tomcat
@@ -41,7 +41,7 @@ class SharedCpu {
 			if (turnsToSkip.getAndDecrement() <= 0) {
 				task.run();
 				long loadPerCore = Math.round(system.getSystemLoadAverage() / system.getAvailableProcessors());
-				turnsToSkip.set((int) Math.min(loadPerCore, SLOWDOWN_MAX) - 1);
+				turnsToSkip.set((int) Math.min(loadPerCore, MAX_SLOWDOWN) - 1);
 			}
 		};
 	}
