@@ -205,7 +205,8 @@ class FaultyNetworkTests {
 		world.require(new Invariant() {
 			@Override
 			public @Nullable String afterStep(World simulation, Node node) {
-				return (simulation.nowNanos() >= 5_000_000_000L) ? node.name() + " is a planted violation" : null;
+				return (simulation.nowNanos() >= Duration.ofSeconds(5).toNanos())
+						? node.name() + " is a planted violation" : null;
 			}
 		});
 		world.startAll();

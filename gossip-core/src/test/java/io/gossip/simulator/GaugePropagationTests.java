@@ -43,7 +43,7 @@ class GaugePropagationTests {
 		SimulatedCluster world = sharing(100, 40);
 		Samples ages = ages(world, 100);
 		assertThat(ages.size()).as("readings that 100 nodes know").isEqualTo(100 * 100);
-		assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
+		assertThat(ages.quantile(0.99)).isLessThan(Duration.ofSeconds(10).toNanos());
 		assertThat(bytesPerSecond(world, 30) - without).isLessThan(MAX_BYTES_PER_SECOND);
 	}
 
@@ -61,7 +61,7 @@ class GaugePropagationTests {
 				readings(world.node(0), world).coverage());
 		assertThat(bytesPerSecond).isLessThan(MAX_BYTES_PER_SECOND);
 		if (nodes <= 100) {
-			assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
+			assertThat(ages.quantile(0.99)).isLessThan(Duration.ofSeconds(10).toNanos());
 		}
 	}
 

@@ -26,7 +26,7 @@ import io.gossip.simulator.internal.network.SeededRandom;
  */
 final class RumorMongering {
 
-	private static final long CYCLE_NANOS = 1_000_000_000L;
+	private static final long CYCLE_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final byte[] RUMOR = { 0 };
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.crypto;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,7 +15,7 @@ import java.util.Map;
  */
 public final class EncryptingSources<S> {
 
-	private static final long TIMEOUT_NANOS = 1_000_000_000L;
+	private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private final int maxSources;
 

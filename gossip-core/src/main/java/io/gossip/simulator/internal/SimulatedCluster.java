@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedCluster {
 
-	private static final long PREDICATE_INTERVAL_NANOS = 10_000_000L;
+	private static final long PREDICATE_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
 
 	private static final int PULSE_EVENTS = 4096;
 

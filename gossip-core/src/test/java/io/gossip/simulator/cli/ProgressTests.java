@@ -3,6 +3,7 @@ package io.gossip.simulator.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 import io.gossip.simulator.cli.report.StatusLine;
 import io.gossip.simulator.cli.report.Terminal;
@@ -22,20 +23,21 @@ class ProgressTests {
 
 	@Test
 	void aLongRunShowsVirtualTimeNodesEventsAndAnEstimate() {
-		assertThat(run(true, 1_500_000_000L, "update --nodes 30 --duration 60s")).isZero();
+		assertThat(run(true, Duration.ofMillis(1500).toNanos(), "update --nodes 30 --duration 60s")).isZero();
 		assertThat(errors())
 			.containsPattern("\r[0-9.]+ s simulated, 30 nodes, [0-9,]+ events/s, [0-9.]+ s to go, about [0-9]+ s left");
 	}
 
 	@Test
 	void aRangeOfSeedsShowsHowManyRunsAreDone() {
-		assertThat(run(true, 1_500_000_000L, "soak --nodes 4 --duration 5s --runs 8 --jobs 1")).isZero();
+		assertThat(run(true, Duration.ofMillis(1500).toNanos(), "soak --nodes 4 --duration 5s --runs 8 --jobs 1"))
+			.isZero();
 		assertThat(errors()).containsPattern("\r[0-9] of 8 runs, 0 failed, about [0-9]+ s left");
 	}
 
 	@Test
 	void theStatusLineIsErasedBeforeTheReportIsWritten() {
-		run(true, 1_500_000_000L, "update --nodes 30 --duration 60s");
+		run(true, Duration.ofMillis(1500).toNanos(), "update --nodes 30 --duration 60s");
 		assertThat(errors()).endsWith(" \r").doesNotContain("\n");
 	}
 
@@ -47,7 +49,7 @@ class ProgressTests {
 
 	@Test
 	void thereIsNoStatusLineWithoutATerminal() {
-		assertThat(run(false, 1_500_000_000L, "update --nodes 30 --duration 60s")).isZero();
+		assertThat(run(false, Duration.ofMillis(1500).toNanos(), "update --nodes 30 --duration 60s")).isZero();
 		assertThat(errors()).isEmpty();
 	}
 

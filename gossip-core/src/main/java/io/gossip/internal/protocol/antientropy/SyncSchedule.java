@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.antientropy;
 
+import java.time.Duration;
+
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.Counter;
@@ -22,18 +24,18 @@ public final class SyncSchedule {
 	 * For this long after a join or the end of a partition, a differing view hash starts
 	 * a sync sooner.
 	 */
-	private static final long FAST_SYNC_NANOS = 60_000_000_000L;
+	private static final long FAST_SYNC_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/**
 	 * How long view hashes must differ before a sync starts, while syncs start sooner.
 	 */
-	private static final long FAST_SYNC_DELAY_NANOS = 500_000_000L;
+	private static final long FAST_SYNC_DELAY_NANOS = Duration.ofMillis(500).toNanos();
 
 	/**
 	 * The minimum time between two syncs that start because view hashes differ. The first
 	 * sync may meet a peer that lacks the same updates.
 	 */
-	private static final long MIN_INTERVAL_NANOS = 500_000_000L;
+	private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
 	/**
 	 * After this many syncs that have changed nothing, the pause begins to double. Two
@@ -48,7 +50,7 @@ public final class SyncSchedule {
 	 * unless that sync is due sooner. Within this time, the refutation reaches all
 	 * members.
 	 */
-	private static final long FORGERY_DELAY_NANOS = 1_000_000_000L;
+	private static final long FORGERY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
 	 * If the settings turn rumors off, the delay before a sync is this many times

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.broadcast;
 
+import java.time.Duration;
+
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
@@ -22,7 +24,7 @@ public final class Broadcasts extends MessagePiggyback {
 	/**
 	 * The maximum age of a broadcast. An older one is neither delivered nor passed on.
 	 */
-	static final long LIFETIME_NANOS = 30_000_000_000L;
+	static final long LIFETIME_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private final Outbox outbox;
 

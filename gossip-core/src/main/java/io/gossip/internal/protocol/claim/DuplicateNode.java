@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.claim;
 
+import java.time.Duration;
+
 import io.gossip.Address;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
@@ -26,7 +28,7 @@ public final class DuplicateNode {
 	private static final int MAX_HEARD_INTERVALS = 30;
 
 	/** The minimum time between two reports of the same conflict. */
-	private static final long TELL_AGAIN_NANOS = 60_000_000_000L;
+	private static final long TELL_AGAIN_NANOS = Duration.ofMinutes(1).toNanos();
 
 	private final NodeContext node;
 

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.claim;
 
+import java.time.Duration;
+
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
@@ -22,14 +24,14 @@ public final class HeldMembers {
 	 * failure is reverted. Every node notices a partition within this time, so an older
 	 * failure has another cause.
 	 */
-	private static final long LATE_NANOS = 10_000_000_000L;
+	private static final long LATE_NANOS = Duration.ofSeconds(10).toNanos();
 
 	/**
 	 * If a peer still reports a failed member as live, its failure is reverted even if it
 	 * happened this long before its zone became unreachable, so that the peer and this
 	 * node agree again.
 	 */
-	private static final long DISPUTED_NANOS = 60_000_000_000L;
+	private static final long DISPUTED_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/**
 	 * If all processes of a zone are killed, their watchers in other zones report at

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.claim;
 
+import java.time.Duration;
 import java.util.function.LongConsumer;
 
 import io.gossip.Address;
@@ -19,7 +20,7 @@ import io.gossip.internal.protocol.wire.RecordCursor;
 public final class InboundClaims {
 
 	/** Within this time, every node hears of a member that has joined or returned. */
-	private static final int MAX_NEWS_MILLIS = 60_000;
+	private static final int MAX_NEWS_MILLIS = (int) Duration.ofMinutes(1).toMillis();
 
 	private final NodeContext node;
 

@@ -1,12 +1,14 @@
 package io.gossip.internal.protocol.claim;
 
+import java.time.Duration;
+
 /**
  * Tells whether the members keep refuting suspicions at a high rate. It is a leaky bucket
  * that loses one refutation every six seconds.
  */
 final class RefutationRate {
 
-	private static final long LEAK_NANOS = 6_000_000_000L;
+	private static final long LEAK_NANOS = Duration.ofSeconds(6).toNanos();
 
 	/** A cluster of twelve may recover from a network gap without reaching this level. */
 	private static final int HIGH = 16;

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.claim;
 
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +40,7 @@ public final class Retention {
 	 * younger one must stay, because the failed member may still refute. If this node has
 	 * never heard from the failed member, any age is enough.
 	 */
-	private static final int GONE_FOR_MILLIS = 60_000;
+	private static final int GONE_FOR_MILLIS = (int) Duration.ofMinutes(1).toMillis();
 
 	/**
 	 * The mean number of nodes that ask a member whether it has really left. They ask,
@@ -48,10 +49,10 @@ public final class Retention {
 	private static final int ASKERS = 8;
 
 	/** The time from the last report that a member has left until these nodes ask it. */
-	private static final long ASKED_AFTER_NANOS = 1_000_000_000L;
+	private static final long ASKED_AFTER_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/** The time that a member which is not in the table has to send its record. */
-	private static final long ANSWER_NANOS = 5_000_000_000L;
+	private static final long ANSWER_NANOS = Duration.ofSeconds(5).toNanos();
 
 	private static final int MAX_STRANGERS = 4096;
 

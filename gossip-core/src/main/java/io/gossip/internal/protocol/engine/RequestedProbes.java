@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.engine;
 
+import java.time.Duration;
+
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -14,7 +16,7 @@ import io.gossip.internal.protocol.send.RateLimiter;
 final class RequestedProbes {
 
 	/** The minimum time between two such probes of the same member. */
-	static final long MIN_INTERVAL_NANOS = 500_000_000L;
+	static final long MIN_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
 	/** The maximum number of such probes per second, of all members together. */
 	static final int MAX_PER_SECOND = 20;

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.gauges;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -26,7 +27,7 @@ final class GaugeTable {
 	private static final int MAX_RANKINGS = 1024;
 
 	/** An older reading has no priority, so that a past peak makes room. */
-	private static final long RANKED_NANOS = 30_000_000_000L;
+	private static final long RANKED_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private final MembershipTable members;
 

@@ -35,7 +35,7 @@ public final class SharedReadings implements ProbePiggyback {
 	 * How long a node keeps a reading. A packet gives the age of a reading as
 	 * milliseconds in two bytes, so this cannot exceed 65 seconds.
 	 */
-	public static final long RETENTION_NANOS = 60_000_000_000L;
+	public static final long RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/** The maximum number of gauges that one member shares. */
 	public static final int MAX_GAUGES = 32;
@@ -50,7 +50,7 @@ public final class SharedReadings implements ProbePiggyback {
 	 * later. Packets contain the age of a reading, but not the time that they travel, so
 	 * the same reading seems to be a little newer after each hop.
 	 */
-	private static final long NEWER_NANOS = 500_000_000L;
+	private static final long NEWER_NANOS = Duration.ofMillis(500).toNanos();
 
 	private static final int BYTES_PER_SECOND = 2400;
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.join;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class JoinProtocol {
 
 	/** The time between two batches of seeds, each twice as large as the last. */
-	private static final long BATCH_NANOS = 200_000_000L;
+	private static final long BATCH_NANOS = Duration.ofMillis(200).toNanos();
 
 	/** Larger batches to dead hosts would use up the default number of connections. */
 	private static final int MAX_BATCH = 16;
@@ -48,7 +49,7 @@ public final class JoinProtocol {
 	private static final int MAX_REFERRALS = 16;
 
 	/** The maximum pause after a busy peer. */
-	private static final long BUSY_BACKOFF_NANOS = 100_000_000L;
+	private static final long BUSY_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
 
 	/**
 	 * A peer that closes the connection counts as busy. After this many busy peers in an
@@ -59,7 +60,7 @@ public final class JoinProtocol {
 	private static final int HELPER_TRIES = 8;
 
 	/** For this long after a join, this node may ask again for the whole member table. */
-	private static final long TOP_UP_NANOS = 30_000_000_000L;
+	private static final long TOP_UP_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private final NodeContext node;
 

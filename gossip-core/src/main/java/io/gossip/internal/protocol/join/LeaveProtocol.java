@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.join;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -42,7 +43,7 @@ public final class LeaveProtocol {
 	/** The number of members that get the values at a time. */
 	private static final int VALUE_RECEIVERS = 3;
 
-	private static final long HANDOVER_RETRY_NANOS = 500_000_000L;
+	private static final long HANDOVER_RETRY_NANOS = Duration.ofMillis(500).toNanos();
 
 	private final NodeContext node;
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.join;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,13 +19,13 @@ final class MissingSnapshotParts {
 	 * If a member that was asked for a share is silent for this long, the joiner asks
 	 * another member.
 	 */
-	static final long TIMEOUT_NANOS = 500_000_000L;
+	static final long TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
 	/**
 	 * If a member is busy or cannot be reached, the joiner waits this long before it asks
 	 * another member.
 	 */
-	private static final long RETRY_DELAY_NANOS = 100_000_000L;
+	private static final long RETRY_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
 	/**
 	 * All shares of the member table, empty until the first packet tells their number.

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.join;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,21 +32,21 @@ public final class SeedSchedule {
 	/**
 	 * Seeds change most within this time after the start and after the loss of a member.
 	 */
-	private static final long FAST_PHASE_NANOS = 60_000_000_000L;
+	private static final long FAST_PHASE_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/** A restarted seed is found within a second, including the join. */
-	private static final long FAST_INTERVAL_NANOS = 900_000_000L;
+	private static final long FAST_INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
 
 	/** In larger clusters, all members together look ten times per second. */
-	private static final long FAST_INTERVAL_PER_MEMBER_NANOS = 100_000_000L;
+	private static final long FAST_INTERVAL_PER_MEMBER_NANOS = Duration.ofMillis(100).toNanos();
 
-	private static final long ALONE_INTERVAL_NANOS = 3_000_000_000L;
+	private static final long ALONE_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
 	/** If all seeds are members, the node looks them up only after this many pauses. */
 	private static final int STEADY_STATE_FACTOR = 6;
 
 	/** How long DNS is assumed to keep the address of an instance that has gone. */
-	private static final int STALE_MILLIS = 120_000;
+	private static final int STALE_MILLIS = (int) Duration.ofMinutes(2).toMillis();
 
 	/** The number of seeds that a {@linkplain Healing#SEEKERS seeker} pings at most. */
 	private static final int MAX_PINGS = 8;

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.join;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -89,13 +90,13 @@ public final class SnapshotServer {
 	private static final int NAMES = 4;
 
 	/** After a stall of this length, the table may list members that ended long ago. */
-	private static final long LONG_STALL_NANOS = 10_000_000_000L;
+	private static final long LONG_STALL_NANOS = Duration.ofSeconds(10).toNanos();
 
 	/**
 	 * A node that wakes up suspects those who have ended within this time, and sees them
 	 * fail within twice as long.
 	 */
-	private static final long CATCH_UP_NANOS = 5_000_000_000L;
+	private static final long CATCH_UP_NANOS = Duration.ofSeconds(5).toNanos();
 
 	private final NodeContext node;
 

@@ -1,15 +1,17 @@
 package io.gossip.internal.protocol.join;
 
+import java.time.Duration;
+
 import io.gossip.internal.protocol.wire.SnapshotShare;
 
 /** The records of members that this node sends to a joiner, and how far it has got. */
 final class SnapshotTransfer {
 
 	/** Leaves time for the network within {@link MissingSnapshotParts#PATIENCE_NANOS}. */
-	private static final long MAX_PACED_GAP_NANOS = 300_000_000L;
+	private static final long MAX_PACED_GAP_NANOS = Duration.ofMillis(300).toNanos();
 
 	/** Half of the time after which a joiner gives up an attempt by default. */
-	private static final long MAX_PACED_NANOS = 1_500_000_000L;
+	private static final long MAX_PACED_NANOS = Duration.ofMillis(1500).toNanos();
 
 	final JoinRequest question;
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.membership;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,12 @@ import io.gossip.internal.protocol.Timer;
  */
 public final class Authentications {
 
-	private static final long TICK_NANOS = 100_000_000L;
+	private static final long TICK_NANOS = Duration.ofMillis(100).toNanos();
 
 	/** Each question may cost a TLS handshake. */
 	private static final int QUESTIONS_PER_TICK = 8;
 
-	private static final long RETRY_NANOS = 1_000_000_000L;
+	private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/** A member with one of these entries is offered for calls, or to Prometheus. */
 	private static final List<String> CALLED_WITH = List.of(ServiceMetadata.SERVICE, ServiceMetadata.HTTP_PORT,

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.membership;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.IntPredicate;
@@ -66,7 +67,7 @@ public final class MembershipTable {
 	 * A new member is stored as if its last packet had arrived this long ago (one day).
 	 * This marks members that have never sent anything to this node.
 	 */
-	private static final int NEVER_HEARD_MILLIS = 24 * 3600 * 1000;
+	private static final int NEVER_HEARD_MILLIS = (int) Duration.ofDays(1).toMillis();
 
 	private final int[] counts = new int[MemberState.values().length];
 

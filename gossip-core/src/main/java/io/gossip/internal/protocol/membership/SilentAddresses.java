@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.membership;
 
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +24,7 @@ public final class SilentAddresses {
 	/** A member that loses half of all packets answers one of these 99 times in 100. */
 	private static final int MAX_ATTEMPTS = 16;
 
-	private static final long INITIAL_BACKOFF_NANOS = 1_000_000_000L;
+	private static final long INITIAL_BACKOFF_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/** The longest pause is about twelve days. */
 	private static final int MAX_DOUBLINGS = 20;

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.probe;
 
+import java.time.Duration;
+
 import io.gossip.Address;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
@@ -37,7 +39,7 @@ public final class AddressCheck {
 	 * Requests follow the probe interval up to this limit, with which the next check ends
 	 * before the warning of the last one expires.
 	 */
-	private static final long MAX_INTERVAL_NANOS = 3_000_000_000L;
+	private static final long MAX_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
 	private static final int CALLS_PER_SECOND = 50;
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.probe;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionChecks {
 
-	private static final long TICK_NANOS = 2_000_000_000L;
+	private static final long TICK_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/** A member is reported if its check has not passed within this time. */
-	private static final long TIMEOUT_NANOS = 10_000_000_000L;
+	private static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
 
 	/** More than a segment even where the local link has jumbo frames. */
 	private static final int PADDING_BYTES = 10_000;

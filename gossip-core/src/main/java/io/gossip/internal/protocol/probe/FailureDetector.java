@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.probe;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
@@ -40,7 +41,7 @@ public final class FailureDetector {
 	private static final int ROUNDS_PER_STEP = 4;
 
 	/** A probe timer that fires this late shows that this process cannot keep up. */
-	private static final long LATE_NANOS = 100_000_000L;
+	private static final long LATE_NANOS = Duration.ofMillis(100).toNanos();
 
 	/**
 	 * The maximum number of pings over a connection in one probe. The first may go into

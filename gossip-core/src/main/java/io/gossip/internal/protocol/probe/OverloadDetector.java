@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.probe;
 
+import java.time.Duration;
+
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 
@@ -16,10 +18,10 @@ public final class OverloadDetector {
 	 * After a pause, a process handles all packets that have arrived meanwhile within
 	 * this time, so it counts as too busy only if it takes longer.
 	 */
-	private static final long CATCHING_UP_NANOS = 250_000_000L;
+	private static final long CATCHING_UP_NANOS = Duration.ofMillis(250).toNanos();
 
 	/** The maximum time for which a process must keep up. */
-	private static final long MAX_RECOVERY_NANOS = 8_000_000_000L;
+	private static final long MAX_RECOVERY_NANOS = Duration.ofSeconds(8).toNanos();
 
 	private final long limitNanos;
 

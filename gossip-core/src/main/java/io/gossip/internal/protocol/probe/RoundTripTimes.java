@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.probe;
 
+import java.time.Duration;
 import java.util.Arrays;
 
 import io.gossip.internal.protocol.membership.ZoneIndex;
@@ -18,7 +19,7 @@ public final class RoundTripTimes {
 	 * The minimum ping timeout in nanoseconds. With a shorter one, the usual short delays
 	 * of a busy process would count as lost pings.
 	 */
-	static final long FLOOR_NANOS = 100_000_000L;
+	static final long FLOOR_NANOS = Duration.ofMillis(100).toNanos();
 
 	static final int WINDOW = 64;
 

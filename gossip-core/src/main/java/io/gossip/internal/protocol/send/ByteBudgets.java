@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.send;
 
+import java.time.Duration;
+
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.counters.Counters;
@@ -22,6 +24,8 @@ public final class ByteBudgets {
 
 	/** The size of the IP and UDP headers of a datagram. */
 	private static final int HEADER_BYTES = 28;
+
+	private static final long MAX_DEBT_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/** Each budget allows a burst: the bytes of this many seconds may be sent at once. */
 	private static final double BURST_SECONDS = 0.25;
@@ -231,7 +235,7 @@ public final class ByteBudgets {
 	 * at most.
 	 */
 	void spendShareRequest(long nowNanos, int bytes) {
-		if (this.rumors.waitNanos(nowNanos, 0) < 1_000_000_000L) {
+		if (this.rumors.waitNanos(nowNanos, 0) < MAX_DEBT_NANOS) {
 			spendRumors(nowNanos, bytes + this.overheadBytes);
 		}
 	}

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.send;
 
+import java.time.Duration;
+
 import io.gossip.NodePhase;
 import io.gossip.internal.protocol.Lifecycle;
 
@@ -33,7 +35,7 @@ final class StartupBoost {
 	private static final int MIN_STARTING_MEMBERS = 16;
 
 	/** A member counts as just started for this long. */
-	private static final long YOUNG_NANOS = 30_000_000_000L;
+	private static final long YOUNG_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private final Lifecycle lifecycle;
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.suspicion;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
@@ -22,7 +23,7 @@ public final class FlapDamping {
 	 */
 	static final int MAX_MEMBERS = 128;
 
-	static final int FORGET_MILLIS = 600_000;
+	static final int FORGET_MILLIS = (int) Duration.ofMinutes(10).toMillis();
 
 	private static final int MAX_RETURNS = 2;
 

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.suspicion;
 
+import java.time.Duration;
+
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
@@ -37,7 +39,7 @@ public final class SuspicionTracker {
 	 * timeout of the zone (the setting {@code zone-unreachable-timeout}), so that the
 	 * zone times out first and all its members are declared failed together.
 	 */
-	public static final long SUSPENSION_MARGIN_NANOS = 60_000_000_000L;
+	public static final long SUSPENSION_MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/**
 	 * If this many members are suspected at once, this node's own network may be the
@@ -50,7 +52,7 @@ public final class SuspicionTracker {
 	 * A crash can be reported within a millisecond. The last packets of the process, and
 	 * the answers of witnesses about them, may take this much longer to be read.
 	 */
-	private static final long LAST_PACKETS_NANOS = 100_000_000L;
+	private static final long LAST_PACKETS_NANOS = Duration.ofMillis(100).toNanos();
 
 	/** Flap damping lets a member be silent for at most this many probe intervals. */
 	private static final int MAX_DAMPED_INTERVALS = 32;

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.suspicion;
 
+import java.time.Duration;
+
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -20,7 +22,7 @@ public final class ToleratedPauses {
 	 * The verdict waits this much longer, because a silence begins before the pause if
 	 * the last pings to a running member were lost.
 	 */
-	private static final long MARGIN_NANOS = 250 * MILLI_NANOS;
+	private static final long MARGIN_NANOS = Duration.ofMillis(250).toNanos();
 
 	private final MembershipTable table;
 

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.wire;
 
+import java.time.Duration;
+
 import io.gossip.MemberState;
 
 /** The limits of the wire format. Both the sender and the receiver enforce them. */
@@ -43,7 +45,7 @@ public final class WireLimits {
 	 * The maximum age of an update in milliseconds (24 days). Older updates are sent with
 	 * this age.
 	 */
-	public static final int MAX_AGE_MILLIS = 24 * 24 * 3600 * 1000;
+	public static final int MAX_AGE_MILLIS = (int) Duration.ofDays(24).toMillis();
 
 	/**
 	 * The maximum size of the extensions, which are optional fields at the end of a
@@ -65,7 +67,7 @@ public final class WireLimits {
 	static final int EXTENSION_KEY_ID = 3;
 
 	/** The longest tolerated pause that a node honors, whatever a record says. */
-	public static final int MAX_TOLERATED_PAUSE_MILLIS = 600_000;
+	public static final int MAX_TOLERATED_PAUSE_MILLIS = (int) Duration.ofMinutes(10).toMillis();
 
 	/** The maximum number of replaced instances that a record lists. */
 	public static final int MAX_PREDECESSORS = 4;

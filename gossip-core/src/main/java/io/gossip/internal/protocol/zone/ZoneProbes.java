@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.zone;
 
+import java.time.Duration;
 import java.util.function.IntPredicate;
 
 import io.gossip.MemberState;
@@ -39,7 +40,7 @@ public final class ZoneProbes {
 	private static final int CONTROL_PINGS = 4;
 
 	/** The minimum time between the starts of two tests of the same zone. */
-	private static final long MIN_TEST_INTERVAL_NANOS = 1_000_000_000L;
+	private static final long MIN_TEST_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private final NodeContext node;
 

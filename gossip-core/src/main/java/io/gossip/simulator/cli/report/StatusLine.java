@@ -1,6 +1,7 @@
 package io.gossip.simulator.cli.report;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -10,9 +11,9 @@ import java.util.function.Supplier;
  */
 public final class StatusLine {
 
-	private static final long FIRST_NANOS = 2_000_000_000L;
+	private static final long FIRST_NANOS = Duration.ofSeconds(2).toNanos();
 
-	private static final long INTERVAL_NANOS = 1_000_000_000L;
+	private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final int COLUMNS = 100;
 

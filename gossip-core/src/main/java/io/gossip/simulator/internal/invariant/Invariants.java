@@ -1,5 +1,6 @@
 package io.gossip.simulator.internal.invariant;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,7 @@ public final class Invariants {
 	 */
 	static final class IncarnationsNeverFall implements Invariant {
 
-		private static final long INTERVAL_NANOS = 1_000_000_000L;
+		private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
 		private static final int WATCHED = 4;
 

@@ -1,5 +1,6 @@
 package io.gossip.simulator.internal.network;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.gossip.Address;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionModel {
 
 	/** How long TCP waits before it repeats a lost SYN for the first time. */
-	static final long SYN_RETRY_NANOS = 1_000_000_000L;
+	static final long SYN_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/** How long TCP waits before it repeats a lost segment for the first time. */
-	static final long RETRANSMISSION_NANOS = 200_000_000L;
+	static final long RETRANSMISSION_NANOS = Duration.ofMillis(200).toNanos();
 
 	/**
 	 * The maximum number of retransmissions of a frame before the connection breaks.
@@ -31,13 +32,13 @@ public final class ConnectionModel {
 	 * How long a connection must be unused before it may be closed to make room for
 	 * another one.
 	 */
-	private static final long QUIET_NANOS = 1_000_000_000L;
+	private static final long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
 	 * Like {@link #QUIET_NANOS}, but for connections on which the server sent the last
 	 * frame. The client then has its answer and rarely needs the connection again.
 	 */
-	private static final long ANSWERED_NANOS = 150_000_000L;
+	private static final long ANSWERED_NANOS = Duration.ofMillis(150).toNanos();
 
 	private static final int SEGMENT_BYTES = 1400;
 

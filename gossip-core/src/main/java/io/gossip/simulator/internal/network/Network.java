@@ -1,5 +1,6 @@
 package io.gossip.simulator.internal.network;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Network {
 
-	private static final long MIN_REPLAY_NANOS = 1_000_000_000L;
+	private static final long MIN_REPLAY_NANOS = Duration.ofSeconds(1).toNanos();
 
-	private static final long MAX_REPLAY_NANOS = 30_000_000_000L;
+	private static final long MAX_REPLAY_NANOS = Duration.ofSeconds(30).toNanos();
 
 	/** A datagram that takes longer may miss the timeout of a ping. */
-	private static final long LATE_NANOS = 100_000_000L;
+	private static final long LATE_NANOS = Duration.ofMillis(100).toNanos();
 
 	private final EventHeap events;
 

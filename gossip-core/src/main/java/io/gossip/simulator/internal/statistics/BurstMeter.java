@@ -1,5 +1,6 @@
 package io.gossip.simulator.internal.statistics;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  */
 public final class BurstMeter {
 
-	private static final long BUCKET_NANOS = 100_000_000L;
+	private static final long BUCKET_NANOS = Duration.ofMillis(100).toNanos();
 
 	private static final int BUCKETS = 10;
 

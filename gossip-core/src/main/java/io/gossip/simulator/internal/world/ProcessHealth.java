@@ -1,5 +1,6 @@
 package io.gossip.simulator.internal.world;
 
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -13,7 +14,7 @@ import io.gossip.config.Settings;
 public final class ProcessHealth {
 
 	/** How long a process counts as unhealthy after a stop, pause or slowdown. */
-	public static final long CONVALESCENCE_NANOS = 10_000_000_000L;
+	public static final long CONVALESCENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
 	private final LongSupplier clock;
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.engine;
 
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -74,7 +75,7 @@ class AllocationTests {
 		assertThat(probeOfTheProbe()).as("what the measurement itself allocates").isZero();
 		long hash = this.engines[0].viewHash();
 		// Warm up: the JVM compiles the code, arrays grow and the cluster settles.
-		while (this.now < 300_000_000_000L) {
+		while (this.now < Duration.ofMinutes(5).toNanos()) {
 			step();
 		}
 		for (GossipEngine engine : this.engines) {

@@ -69,7 +69,7 @@ final class FuzzedNode implements Effects {
 	/**
 	 * The current time. It does not start at zero, to notice times that were never set.
 	 */
-	long now = 77_000_000_000L;
+	long now = Duration.ofSeconds(77).toNanos();
 
 	final GossipEngine engine;
 

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.suspicion;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.SplittableRandom;
 
@@ -97,7 +98,7 @@ class AnnouncedPausesTests {
 		announce(0, 99, 1, 5000);
 		assertThat(this.counters.drops(DropReason.PAUSES_LIMIT)).isOne();
 		assertThat(this.pauses.isAnnounced(99)).isFalse();
-		announce(1_001_000_000L, 99, 1, 5000);
+		announce(Duration.ofMillis(1001).toNanos(), 99, 1, 5000);
 		assertThat(this.pauses.isAnnounced(99)).isTrue();
 		assertThat(this.pauses.isAnnounced(1)).isFalse();
 		assertThat(this.pauses.isAnnounced(2)).isTrue();

@@ -2,6 +2,7 @@ package io.gossip.boot.revocation.zookeeper;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -32,7 +33,7 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 
 	private static final long SYNC_SECONDS = 5;
 
-	private static final int SESSION_MILLIS = 10_000;
+	private static final int SESSION_MILLIS = (int) Duration.ofSeconds(10).toMillis();
 
 	private static final int CONNECTION_MILLIS = 3000;
 
