@@ -101,7 +101,16 @@ public final class RunningWork {
 	}
 
 	/** Registers work on a key, and returns null if this node does not own the key. */
-	synchronized @Nullable Item tryBegin(Key key, boolean isListener) {
+	@Nullable Item tryBegin(Key key) {
+		return register(key, /* isListener= */ false);
+	}
+
+	/** Like {@link #tryBegin}, for a listener of the key's ownership. */
+	@Nullable Item tryBeginListener(Key key) {
+		return register(key, /* isListener= */ true);
+	}
+
+	private synchronized @Nullable Item register(Key key, boolean isListener) {
 		Assignment current = assignment();
 		if (current == null || !owns(key)) {
 			return null;

@@ -15,6 +15,18 @@ import io.gossip.Address;
  */
 public record FoundSeeds(List<Address> addresses, List<List<Address>> bySeed, boolean mayBeFirst, boolean hasProblems) {
 
+	/** Returns the answer for a node that has no seeds, and is thus the first member. */
+	public static FoundSeeds none() {
+		return new FoundSeeds(List.of(), List.of(), /* mayBeFirst= */ true,
+				/* hasProblems= */ false);
+	}
+
+	/** Returns the answer for a node whose seeds have no addresses yet. */
+	public static FoundSeeds unresolved() {
+		return new FoundSeeds(List.of(), List.of(), /* mayBeFirst= */ false,
+				/* hasProblems= */ true);
+	}
+
 	/** Returns the seeds of a node that has a fixed list of addresses. */
 	public static FoundSeeds of(List<Address> seeds, Address own) {
 		List<Address> others = seeds.stream().filter((seed) -> !seed.equals(own)).toList();

@@ -1,6 +1,5 @@
 package io.gossip.internal.runtime;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -102,7 +101,7 @@ final class Startup implements RunListener {
 
 	void begin() {
 		if (this.lookups == null) {
-			join(new FoundSeeds(List.of(), List.of(), true, false));
+			join(FoundSeeds.none());
 		}
 		else {
 			this.lookups.search();
@@ -133,7 +132,7 @@ final class Startup implements RunListener {
 	private void stopWaitingForNames() {
 		if (this.search == Search.FIRST_LOOKUP) {
 			// The provider blocks, but members may already be trying to reach this node.
-			join(new FoundSeeds(List.of(), List.of(), false, true));
+			join(FoundSeeds.unresolved());
 		}
 		if (this.search == Search.AWAITING_NAMES) {
 			this.search = Search.IN_BACKGROUND;

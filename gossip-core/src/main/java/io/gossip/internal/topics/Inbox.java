@@ -117,10 +117,10 @@ final class Inbox {
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
 		this.known = Math.max(this.known, replay.to());
 		if (replay.isLost()) {
-			reportLost(replay.from() - this.next, false);
+			reportLost(replay.from() - this.next, /* isUnreachable= */ false);
 		}
 		skipTo(replay.from(), replay.isLost());
-		proceed(false);
+		proceed(/* mayFetchNow= */ false);
 	}
 
 	/**
@@ -138,7 +138,7 @@ final class Inbox {
 		this.replayEnd = 0;
 		this.fetches = 0;
 		this.isFetching = false;
-		proceed(true);
+		proceed(/* mayFetchNow= */ true);
 	}
 
 	/** Goes on after the queue of the listeners was full. */
@@ -149,7 +149,7 @@ final class Inbox {
 			this.replayEnd = Math.min(this.replayEnd, this.next);
 		}
 		if (!this.isClosed) {
-			proceed(true);
+			proceed(/* mayFetchNow= */ true);
 		}
 	}
 
@@ -227,11 +227,12 @@ final class Inbox {
 					.find(this.publisher.id())
 					.filter((status) -> status.state().isLive())
 					.isPresent();
-				reportLost(isMember ? number - this.next : missingBelow(number), true);
+				reportLost(isMember ? number - this.next : missingBelow(number),
+						/* isUnreachable= */ true);
 				skipTo(number, true);
 			}
 		}
-		proceed(false);
+		proceed(/* mayFetchNow= */ false);
 	}
 
 	private void fetch() {
@@ -250,7 +251,7 @@ final class Inbox {
 	/** Gives up the messages that the publisher has taken with it. */
 	void onPublisherEnded() {
 		if (!this.isClosed) {
-			reportLost(missingBelow(this.known), false);
+			reportLost(missingBelow(this.known), /* isUnreachable= */ false);
 		}
 		close();
 	}

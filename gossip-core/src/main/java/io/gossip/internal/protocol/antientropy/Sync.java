@@ -292,7 +292,8 @@ public final class Sync implements SyncActions {
 				// Not even one record fitted the packet. Send this record alone, over a
 				// connection if necessary.
 				int slot = this.table.slotOf(this.replies.value(next++));
-				this.outbox.sendRecord(this.nowNanos, this.peer, this.peerId, slot, true);
+				this.outbox.sendRecord(this.nowNanos, this.peer, this.peerId, slot,
+						/* isSecondHand= */ true);
 			}
 			first = next;
 		}

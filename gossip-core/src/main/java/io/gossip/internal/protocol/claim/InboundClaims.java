@@ -99,7 +99,8 @@ public final class InboundClaims {
 		int order = (claimed == MemberState.SUSPECT)
 				? this.stateClaims.accuse(nowNanos, slot, incarnation, accuser, bornNanos,
 						nowNanos - silentMillis * 1_000_000L, hasCrashed)
-				: this.stateClaims.merge(nowNanos, slot, claimed, incarnation, accuser, bornNanos, true);
+				: this.stateClaims.merge(nowNanos, slot, claimed, incarnation, accuser, bornNanos,
+						/* isNews= */ true);
 		count(header, order > 0, bornNanos);
 		if (order < 0) {
 			this.validator.onOutdated(slot, claimed, incarnation);

@@ -202,7 +202,8 @@ public class StateClaims {
 	 */
 	public int accuse(long nowNanos, int slot, int incarnation, long accuser, long bornNanos, long silentSinceNanos,
 			boolean hasCrashed) {
-		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, bornNanos, true);
+		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, bornNanos,
+				/* isNews= */ true);
 		if (incarnation != this.table.incarnation(slot) || this.zones.defers(slot, MemberState.SUSPECT)
 				|| !this.tracker.addEvidence(nowNanos, slot, silentSinceNanos, hasCrashed)) {
 			return order;
@@ -216,7 +217,8 @@ public class StateClaims {
 	 * @param accuser the member that got no answer from the suspect
 	 */
 	public void accuse(long nowNanos, int slot, long accuser) {
-		merge(nowNanos, slot, MemberState.SUSPECT, this.table.incarnation(slot), accuser, nowNanos, true);
+		merge(nowNanos, slot, MemberState.SUSPECT, this.table.incarnation(slot), accuser, nowNanos,
+				/* isNews= */ true);
 	}
 
 	/**
@@ -252,7 +254,8 @@ public class StateClaims {
 	 * ({@code reporter}) as an accuser.
 	 */
 	void onEarlyFailure(long nowNanos, int slot, int incarnation, long accuser, long reporter) {
-		merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, nowNanos, true);
+		merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, nowNanos,
+				/* isNews= */ true);
 		onFailedElsewhere(nowNanos, slot, reporter);
 	}
 
@@ -281,8 +284,8 @@ public class StateClaims {
 	private void onSuspicionEnds(long nowNanos, int slot) {
 		long accuser = this.tracker.accuser(slot);
 		switch (this.tracker.verdict(nowNanos, slot, this.refutations.isHigh(nowNanos))) {
-			case FAILED ->
-				merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), accuser, nowNanos, true);
+			case FAILED -> merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), accuser, nowNanos,
+					/* isNews= */ true);
 			case FAILED_LOCALLY -> this.states.failLocally(nowNanos, slot);
 			case WAITS -> {
 				// The suspicion already has its next deadline.

@@ -243,7 +243,7 @@ public final class JoinProtocol {
 				: MembershipTable.NO_SLOT;
 		if (slot != MembershipTable.NO_SLOT) {
 			// The seeds may be gone for good, so ask a known member as well.
-			ask(nowNanos, this.table.member(slot).address(), true, wanted());
+			ask(nowNanos, this.table.member(slot).address(), /* isReferred= */ true, wanted());
 		}
 		askNext(nowNanos);
 	}
@@ -274,7 +274,8 @@ public final class JoinProtocol {
 	private void askNext(long nowNanos) {
 		long nextNanos = this.deadlineNanos;
 		if (!this.referrals.isEmpty()) {
-			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())), true, wanted());
+			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())),
+					/* isReferred= */ true, wanted());
 			nextNanos = nowNanos + MissingSnapshotParts.TIMEOUT_NANOS;
 		}
 		else if (this.seeds.hasUnasked()) {
@@ -303,7 +304,7 @@ public final class JoinProtocol {
 		}
 		PacketEncoder packet = beginRequest(nowNanos, seed, false, wanted());
 		if (isSearching) {
-			packet.echo(~this.sequence, false);
+			packet.echo(~this.sequence);
 			extend(nowNanos);
 		}
 		this.outbox.sendFrame(seed, TrafficClass.BULK);
@@ -509,7 +510,7 @@ public final class JoinProtocol {
 			return false;
 		}
 		expectAnswers(nowNanos);
-		ask(nowNanos, whom, true, SnapshotShare.ANY);
+		ask(nowNanos, whom, /* isReferred= */ true, SnapshotShare.ANY);
 		this.timer.arm(this.deadlineNanos);
 		return true;
 	}
@@ -589,7 +590,7 @@ public final class JoinProtocol {
 		int slot = isNeeded ? this.randomMembers.random() : MembershipTable.NO_SLOT;
 		if (slot != MembershipTable.NO_SLOT) {
 			expectAnswers(nowNanos);
-			ask(nowNanos, this.table.member(slot).address(), false, SnapshotShare.ANY);
+			ask(nowNanos, this.table.member(slot).address(), /* isReferred= */ false, SnapshotShare.ANY);
 			this.timer.arm(this.deadlineNanos);
 		}
 	}

@@ -171,8 +171,8 @@ public final class AddressCheck {
 		}
 		this.outbox.beginFrame(member).seenAt(asked, connection);
 		this.outbox.sendFrame(connection, TrafficClass.PROBE);
-		this.paths.echo(address, member, false, asked, true);
-		this.paths.echo(address, member, true, asked, true);
+		this.paths.sendEchoReply(address, member, PathChecks.Via.UDP, asked);
+		this.paths.sendEchoReply(address, member, PathChecks.Via.TCP, asked);
 	}
 
 	/** Handles the confirmation of a call. */

@@ -132,7 +132,7 @@ public final class ConnectionChecks {
 		for (Check check : this.checks.values()) {
 			if (check.isActive) {
 				judge(nowNanos, check);
-				this.outbox.beginFrame(check.member.id().value()).echo(this.sequence, false);
+				this.outbox.beginFrame(check.member.id().value()).echo(this.sequence);
 				this.outbox.sendFrame(check.member.address(), TrafficClass.PROBE);
 			}
 			if (check.isFailing) {
@@ -180,7 +180,7 @@ public final class ConnectionChecks {
 		check.largeEchoes++;
 		PacketEncoder packet = this.outbox.beginFrame(check.member.id().value());
 		packet.keepalive(PADDING_BYTES);
-		packet.echo(this.sequence + 1, false);
+		packet.echo(this.sequence + 1);
 		this.outbox.sendFrame(check.member.address(), TrafficClass.PROBE);
 		// If the echo gets stuck, it must not hold up smaller messages.
 		this.node.effects().disconnect(check.member.address());

@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.probe;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 
 import io.gossip.Address;
 import io.gossip.Member;
@@ -15,6 +16,7 @@ import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.Tunnels;
+import io.gossip.internal.protocol.wire.PacketEncoder;
 
 /**
  * Finds the members that answer only over TCP, and opens and closes the {@link Tunnels}
@@ -87,7 +89,7 @@ public final class PathChecks {
 
 	/** Answers an echo on the transport on which it has arrived. */
 	public void answer(Address from, boolean isFrame, long sender, int asked) {
-		echo(from, sender, isFrame, asked, true);
+		sendEchoReply(from, sender, isFrame ? Via.TCP : Via.UDP, asked);
 	}
 
 	/** Handles the answer to an echo, and returns whether it belongs to a check. */
@@ -168,7 +170,7 @@ public final class PathChecks {
 		long member = this.table.id(slot);
 		Address address = this.table.member(slot).address();
 		if (this.tunnels.isOpen(member)) {
-			echo(address, member, false, this.sequence, false);
+			sendEcho(address, member, Via.UDP);
 			endCheck(nowNanos, path);
 		}
 		else if (path.awaitsTcp) {
@@ -187,9 +189,9 @@ public final class PathChecks {
 			// Most checks end with the first echo, and then need no connection.
 			path.awaitsTcp = path.misses++ > 0;
 			path.dueNanos = nowNanos;
-			echo(address, member, false, this.sequence, false);
+			sendEcho(address, member, Via.UDP);
 			if (path.awaitsTcp) {
-				echo(address, member, true, this.sequence, false);
+				sendEcho(address, member, Via.TCP);
 			}
 		}
 	}
@@ -201,16 +203,31 @@ public final class PathChecks {
 		path.dueNanos = nowNanos + Math.max(RECHECK_INTERVALS, this.table.liveCount() / 2) * this.intervalNanos;
 	}
 
-	/** Sends an echo, which is never tunneled. */
-	void echo(Address to, long member, boolean isFrame, int number, boolean isAnswer) {
-		if (isFrame) {
-			this.outbox.beginFrame(member).echo(number, isAnswer);
+	private void sendEcho(Address to, long member, Via via) {
+		send(to, member, via, PacketEncoder::echo, this.sequence);
+	}
+
+	void sendEchoReply(Address to, long member, Via via, int asked) {
+		send(to, member, via, PacketEncoder::echoReply, asked);
+	}
+
+	/** Sends an echo or its reply, which is never tunneled. */
+	private void send(Address to, long member, Via via, ObjIntConsumer<PacketEncoder> message, int number) {
+		if (via == Via.TCP) {
+			message.accept(this.outbox.beginFrame(member), number);
 			this.outbox.sendFrame(to, TrafficClass.PROBE);
 		}
 		else if (!this.tunnels.isForAll()) {
-			this.outbox.begin(member).echo(number, isAnswer);
+			message.accept(this.outbox.begin(member), number);
 			this.outbox.sendByUdp(to, TrafficClass.PROBE);
 		}
+	}
+
+	/** The transport of an echo. */
+	enum Via {
+
+		UDP, TCP
+
 	}
 
 	/** The check of one member. */

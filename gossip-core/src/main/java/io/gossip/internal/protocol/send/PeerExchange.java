@@ -290,7 +290,7 @@ public final class PeerExchange {
 		else if (!fits) {
 			// Not even one record fitted the packet. Send this record alone, over a
 			// connection if necessary.
-			this.outbox.sendRecord(nowNanos, to, peer, slot, false);
+			this.outbox.sendRecord(nowNanos, to, peer, slot, /* isSecondHand= */ false);
 			next++;
 		}
 		return next;

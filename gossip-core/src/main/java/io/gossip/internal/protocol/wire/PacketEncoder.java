@@ -205,9 +205,15 @@ public final class PacketEncoder {
 		return end();
 	}
 
-	/** Adds an {@link MessageType#ECHO}. */
-	public boolean echo(int sequence, boolean isAnswer) {
-		begin(MessageType.ECHO).writeInt(sequence).writeByte(isAnswer ? 1 : 0);
+	/** Adds an {@link MessageType#ECHO} that asks for a reply. */
+	public boolean echo(int sequence) {
+		begin(MessageType.ECHO).writeInt(sequence).writeByte(0);
+		return end();
+	}
+
+	/** Adds the {@link MessageType#ECHO} that replies to one. */
+	public boolean echoReply(int sequence) {
+		begin(MessageType.ECHO).writeInt(sequence).writeByte(1);
 		return end();
 	}
 

@@ -88,7 +88,7 @@ final class FuzzedMessages {
 			case LEAVES -> leaves(packet);
 			case VERSIONS -> packet.versions(subject(), state(), this.input.version(), startId(), this.input.version());
 			case HASH_REQUEST -> packet.hashRequest(hash());
-			case ECHO -> packet.echo(this.input.octet(), this.input.flag());
+			case ECHO -> echo(packet);
 			case TUNNELED -> {
 				packet.beginOther(type.code());
 				packet.endOther();
@@ -180,6 +180,11 @@ final class FuzzedMessages {
 	SnapshotShare share() {
 		int count = this.input.octet() % (SnapshotShare.MAX_COUNT + 1);
 		return new SnapshotShare(this.input.octet() % Math.max(count, 1), count);
+	}
+
+	private boolean echo(PacketEncoder packet) {
+		int sequence = this.input.octet();
+		return this.input.flag() ? packet.echoReply(sequence) : packet.echo(sequence);
 	}
 
 }

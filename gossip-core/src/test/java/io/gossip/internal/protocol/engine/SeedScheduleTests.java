@@ -111,7 +111,7 @@ class SeedScheduleTests {
 		TestPeer asked = this.harness.peers.get(node.sent().get(0).to());
 		int echo = Integer.parseInt(asked.hear("echo").get(0).split(" ", -1)[1]);
 
-		asked.tellByConnection(node, (packet) -> packet.echo(echo, true));
+		asked.tellByConnection(node, (packet) -> packet.echoReply(echo));
 		this.harness.run(900 * MILLI);
 		assertThat(node.sent()).hasSize(1);
 

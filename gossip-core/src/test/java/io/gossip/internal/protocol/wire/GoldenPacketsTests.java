@@ -105,8 +105,8 @@ class GoldenPacketsTests {
 		message(MessageType.RELAYED_ACK, "", (out) -> out.relayedAck(SEQUENCE, SUBJECT));
 		message(MessageType.WITNESS_REQUEST, "", (out) -> out.witnessRequest(SUBJECT));
 		message(MessageType.WITNESS, "", (out) -> out.witness(SUBJECT, 500));
-		message(MessageType.ECHO, ".question", (out) -> out.echo(SEQUENCE, false));
-		message(MessageType.ECHO, ".answer", (out) -> out.echo(SEQUENCE, true));
+		message(MessageType.ECHO, ".question", (out) -> out.echo(SEQUENCE));
+		message(MessageType.ECHO, ".answer", (out) -> out.echoReply(SEQUENCE));
 		message(MessageType.CALL_BACK, "", (out) -> out.callBack(SEQUENCE, ipv4));
 		message(MessageType.SEEN_AT, "", (out) -> out.seenAt(SEQUENCE, ipv4));
 		message(MessageType.KEEPALIVE, "", PacketEncoder::keepalive);

@@ -80,7 +80,8 @@ final class PacketSamples {
 			case LEAVES -> addLeaves(packet, random, expected);
 			case VERSIONS -> addVersions(packet, random, expected);
 			case HASH_REQUEST -> note(packet.hashRequest(sequence), expected, "hashRequest " + sequence);
-			case ECHO -> note(packet.echo(sequence, target < 0), expected, "echo " + sequence + " " + (target < 0));
+			case ECHO -> note((target < 0) ? packet.echoReply(sequence) : packet.echo(sequence), expected,
+					"echo " + sequence + " " + (target < 0));
 			case KEEPALIVE -> packet.keepalive();
 			case CANNOT_CONNECT -> note(packet.cannotConnect(), expected, "CANNOT_CONNECT");
 			case TUNNELED -> {
