@@ -23,7 +23,8 @@ public enum MemberState {
 	private static final MemberState[] STATES = values();
 
 	/**
-	 * Returns whether a member in this state is part of the cluster: ALIVE or SUSPECT.
+	 * Returns whether a member in this state is part of the cluster. That is wider than
+	 * {@link #ALIVE}, because a {@link #SUSPECT} member is live too.
 	 */
 	public boolean isLive() {
 		return this == ALIVE || this == SUSPECT;

@@ -154,7 +154,7 @@ class KeyRotationTests {
 	}
 
 	@Test
-	void lackingIsExactWithinSecondsAmongSixtyMembers() {
+	void thePendingMembersAreExactWithinSecondsAmongSixtyMembers() {
 		String old = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 		String next = "BwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 		SimulatedCluster world = SimulatedCluster.builder()

@@ -61,7 +61,7 @@ public final class StateKeeper {
 
 	private int handedOverRevision;
 
-	/** Whether a write is running, or the pause that follows each write. */
+	/** Whether a write is running, or the delay that follows each write. */
 	private boolean isBusy;
 
 	private boolean isClosed;

@@ -238,7 +238,7 @@ class CertificateAccessIT {
 			SSLContext context = this.authority.issue(name);
 			all.add(this.nodes.started(TestNodes.patient(CLUSTER, name)
 				.sslContext(() -> context)
-				// A member that is shut out fails only after this time.
+				// A member whose certificate is refused fails only after this time.
 				.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(1))
 				.set(Settings.REVOCATION_INTERVAL, Duration.ofSeconds(1)), all.toArray(GossipNode[]::new)));
 		}

@@ -44,7 +44,7 @@ class KeyChangeIT {
 	}
 
 	@Test
-	void membersThatWereNotDeployedYetAreLacking() {
+	void membersThatWereNotDeployedYetArePending() {
 		deploy((old) -> old.set(Settings.KEY, KEY));
 		GossipNode changed = this.cluster
 			.replaceOldest((both) -> both.set(Settings.KEY, OTHER_KEY).set(Settings.PREVIOUS_KEY, KEY));

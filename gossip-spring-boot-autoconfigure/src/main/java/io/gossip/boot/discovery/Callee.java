@@ -101,7 +101,7 @@ final class Callee {
 		this.probedNanos = nowNanos - PROBE_NANOS;
 	}
 
-	/** Returns whether the call tries an ejected member, which begins another pause. */
+	/** Returns whether the call tries an ejected member, which begins another backoff. */
 	boolean onStart(long nowNanos, Object call) {
 		this.startNanos.put(System.identityHashCode(call), nowNanos);
 		if (this.startNanos.size() > MAX_TIMED_CALLS) {
@@ -136,7 +136,7 @@ final class Callee {
 		return wasEjected;
 	}
 
-	/** Returns whether a pause begins. */
+	/** Returns whether a backoff begins. */
 	boolean onFailure(long nowNanos, Object call) {
 		this.startNanos.remove(System.identityHashCode(call));
 		return countFailure(nowNanos);

@@ -32,7 +32,7 @@ final class FreezeDetector {
 	 */
 	private static final int MIN_TIMEOUT_TICKS = 2;
 
-	/** The patience with a ping if nothing is known about the member's distance. */
+	/** The timeout of a ping if nothing is known about the member's distance. */
 	private static final int UNKNOWN_DISTANCE_TICKS = 20;
 
 	/** An overdue ping is repeated at this interval at first. */

@@ -132,7 +132,7 @@ public class OutlierDetector {
 			if (!isTrial) {
 				return;
 			}
-			notifyAfterPause(callee, nowNanos);
+			notifyAfterBackoff(callee, nowNanos);
 		}
 		this.listener.accept(member);
 	}
@@ -153,21 +153,21 @@ public class OutlierDetector {
 	/** Records that a member did not answer a call. */
 	public void onFailure(Member member, Object call, Failure failure) {
 		boolean isProbeDue;
-		boolean beginsPause;
+		boolean beginsBackoff;
 		synchronized (this) {
 			long nowNanos = this.services.nanoTime();
 			Callee callee = callee(member);
 			isProbeDue = failure == Failure.REFUSED || callee.isProbeDue(nowNanos);
-			beginsPause = callee.onFailure(nowNanos, call);
+			beginsBackoff = callee.onFailure(nowNanos, call);
 			watch(callee, nowNanos);
-			if (beginsPause) {
-				notifyAfterPause(callee, nowNanos);
+			if (beginsBackoff) {
+				notifyAfterBackoff(callee, nowNanos);
 			}
 		}
 		if (isProbeDue) {
 			this.probe.accept(member);
 		}
-		if (beginsPause) {
+		if (beginsBackoff) {
 			this.listener.accept(member);
 		}
 	}
@@ -187,7 +187,7 @@ public class OutlierDetector {
 		return this.callees.get(new Key(member.id(), member.startId()));
 	}
 
-	private void notifyAfterPause(Callee callee, long nowNanos) {
+	private void notifyAfterBackoff(Callee callee, long nowNanos) {
 		this.timer.schedule(Duration.ofNanos(callee.retryNanos() - nowNanos),
 				() -> this.listener.accept(callee.member));
 	}
@@ -275,7 +275,7 @@ public class OutlierDetector {
 				}
 				else if (hangs(callee, nowNanos)) {
 					callee.onHang(nowNanos);
-					notifyAfterPause(callee, nowNanos);
+					notifyAfterBackoff(callee, nowNanos);
 					hanging.add(member);
 				}
 				else if (callee.isReported(nowNanos) && callee.isFailureLasting()) {

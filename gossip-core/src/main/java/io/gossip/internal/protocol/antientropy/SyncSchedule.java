@@ -38,7 +38,7 @@ public final class SyncSchedule {
 	private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
 	/**
-	 * After this many syncs that have changed nothing, the pause begins to double. Two
+	 * After this many syncs that have changed nothing, the interval begins to double. Two
 	 * copies of a record stay different for as long as its member cannot be asked.
 	 */
 	private static final int PROMPT_SYNCS = 12;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Joins the cluster. This node asks a seed, which is a configured address, for the
  * records of all members (a snapshot). As long as no seed shows that it runs, this node
  * asks more and more of them at once. If a seed is busy, this node asks members that the
- * seed names. Attempts repeat with growing pauses. If this node loses all other members
+ * seed names. Attempts repeat with growing backoffs. If this node loses all other members
  * later, it joins again.
  */
 public final class JoinProtocol {
@@ -48,7 +48,7 @@ public final class JoinProtocol {
 	/** The maximum number of referrals, which are members named by busy peers. */
 	private static final int MAX_REFERRALS = 16;
 
-	/** The maximum pause after a busy peer. */
+	/** The maximum backoff after a busy peer. */
 	private static final long BUSY_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
 
 	/**
@@ -145,7 +145,9 @@ public final class JoinProtocol {
 		this.seeds.set(List.of());
 	}
 
-	/** Ends the pause between two attempts, if this node is still waiting for a seed. */
+	/**
+	 * Ends the backoff between two attempts, if this node is still waiting for a seed.
+	 */
 	public void retry(long nowNanos) {
 		if (this.node.phase() == NodePhase.JOINING && !this.waiting && isUnjoined()) {
 			this.timer.armBy(nowNanos);
@@ -180,7 +182,8 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Even a founder needs a snapshot once it meets others, who may be the older ones.
+	 * Returns whether this node needs a snapshot. A founder does once it meets other
+	 * members, because their cluster may be older.
 	 */
 	private boolean needsSnapshot() {
 		return isUnjoined() || (!hasSnapshot() && this.table.liveCount() > 1);
@@ -402,7 +405,9 @@ public final class JoinProtocol {
 		this.timer.armBy(this.shares.nextDueNanos());
 	}
 
-	/** Handles a busy peer. After a pause, this node asks a member named by the peer. */
+	/**
+	 * Handles a busy peer. After a backoff, this node asks a member named by the peer.
+	 */
 	public void onBusy(long nowNanos, Address by) {
 		if (!this.waiting) {
 			return;
@@ -422,7 +427,7 @@ public final class JoinProtocol {
 		extend(nowNanos);
 		// If all named members are busy too, ask the seeds again.
 		this.seeds.askAgain();
-		// Half of the pause is random, so that joiners do not all return at once.
+		// Half of the backoff is random, so that joiners do not all return at once.
 		this.timer.arm(nowNanos + (long) ((1 + this.node.random().nextDouble()) * BUSY_BACKOFF_NANOS / 2));
 	}
 

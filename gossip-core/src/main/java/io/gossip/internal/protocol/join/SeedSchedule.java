@@ -42,7 +42,9 @@ public final class SeedSchedule {
 
 	private static final long ALONE_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
-	/** If all seeds are members, the node looks them up only after this many pauses. */
+	/**
+	 * If all seeds are members, the node looks them up only after this many intervals.
+	 */
 	private static final int STEADY_STATE_FACTOR = 6;
 
 	/** How long DNS is assumed to keep the address of an instance that has gone. */

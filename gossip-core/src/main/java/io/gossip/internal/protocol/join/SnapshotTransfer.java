@@ -7,7 +7,7 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
 /** The records of members that this node sends to a joiner, and how far it has got. */
 final class SnapshotTransfer {
 
-	/** Leaves time for the network within {@link MissingSnapshotParts#PATIENCE_NANOS}. */
+	/** Leaves time for the network within {@link MissingSnapshotParts#TIMEOUT_NANOS}. */
 	private static final long MAX_PACED_GAP_NANOS = Duration.ofMillis(300).toNanos();
 
 	/** Half of the time after which a joiner gives up an attempt by default. */

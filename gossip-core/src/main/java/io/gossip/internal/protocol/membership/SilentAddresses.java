@@ -14,9 +14,9 @@ import io.gossip.Address;
  *
  * <p>
  * After {@value #MAX_ATTEMPTS} unanswered pings or failed connections, an address is
- * <em>silent</em>, and gets nothing for a second. That pause doubles after every two
+ * <em>silent</em>, and gets nothing for a second. That backoff doubles after every two
  * further attempts, until a packet of the member arrives. A rumor about the member only
- * ends the current pause, because one forged rumor reaches all nodes. The states of
+ * ends the current backoff, because one forged rumor reaches all nodes. The states of
  * members are not affected.
  */
 public final class SilentAddresses {
@@ -26,7 +26,7 @@ public final class SilentAddresses {
 
 	private static final long INITIAL_BACKOFF_NANOS = Duration.ofSeconds(1).toNanos();
 
-	/** The longest pause is about twelve days. */
+	/** The longest backoff is about twelve days. */
 	private static final int MAX_DOUBLINGS = 20;
 
 	private final MembershipTable table;
@@ -38,7 +38,7 @@ public final class SilentAddresses {
 
 	private long nowNanos;
 
-	/** No pause ends later. Most of the time, this spares each packet a lookup. */
+	/** No backoff ends later. Most of the time, this spares each packet a lookup. */
 	private long backoffsEndNanos;
 
 	SilentAddresses(MembershipTable table) {
@@ -87,7 +87,7 @@ public final class SilentAddresses {
 		}
 	}
 
-	/** Ends the current pause, because another member says that this one is alive. */
+	/** Ends the current backoff, because another member says that this one is alive. */
 	public void onRumorOfLife(int slot) {
 		Attempts attempts = this.unanswered.isEmpty() ? null : this.unanswered.get(this.table.member(slot).address());
 		if (attempts != null) {
@@ -95,7 +95,7 @@ public final class SilentAddresses {
 		}
 	}
 
-	/** Ends all current pauses, because the network may have caused the silence. */
+	/** Ends all current backoffs, because the network may have caused the silence. */
 	public void onNetworkHealed() {
 		this.unanswered.values().forEach((attempts) -> attempts.silentUntilNanos = this.nowNanos);
 	}

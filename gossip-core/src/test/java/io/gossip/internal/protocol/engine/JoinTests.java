@@ -55,7 +55,7 @@ class JoinTests {
 	}
 
 	@Test
-	void aNodeWhoseSeedIsDownKeepsRetryingWithGrowingPauses() {
+	void aNodeWhoseSeedIsDownKeepsRetryingWithAGrowingBackoff() {
 		Address down = this.harness.nextAddress();
 		Node node = this.harness.node("node");
 		node.join(List.of(down));
@@ -67,10 +67,10 @@ class JoinTests {
 		assertThat(node.sent()).allMatch((packet) -> packet.isFrame() && packet.to().equals(down));
 		List<EngineHarness.Packet> sent = node.sent();
 		for (int i = 1; i < sent.size(); i++) {
-			long pause = sent.get(i).sentNanos() - sent.get(i - 1).sentNanos();
+			long interval = sent.get(i).sentNanos() - sent.get(i - 1).sentNanos();
 			long planned = Math.min(500L << Math.min(i - 1, 20), 30_000) * EngineHarness.MILLI;
 			long attempt = 3 * EngineHarness.SECOND;
-			assertThat(pause - attempt).as("pause %d", i).isBetween(planned * 3 / 4, planned);
+			assertThat(interval - attempt).as("backoff %d", i).isBetween(planned * 3 / 4, planned);
 		}
 	}
 
@@ -184,7 +184,7 @@ class JoinTests {
 
 	@ParameterizedTest
 	@EnumSource(UnreachableReason.class)
-	void aJoinerThatReachesNoMemberPausesBetweenAttempts(UnreachableReason why) {
+	void aJoinerThatReachesNoMemberBacksOffBetweenAttempts(UnreachableReason why) {
 		List<Node> nodes = this.harness.cluster(3, (config) -> config);
 		TestPeer busy = this.harness.peer("busy");
 		Node joiner = this.harness.node("joiner");

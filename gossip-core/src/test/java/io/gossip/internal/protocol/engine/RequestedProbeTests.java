@@ -24,7 +24,7 @@ class RequestedProbeTests {
 	void aCrashedMemberIsSuspectedWithinAPingTimeoutThoughNoProbeWasDue() {
 		start();
 		this.subject.answersPings = false;
-		doubt(this.subject.id);
+		requestProbe(this.subject.id);
 		assertThat(pings()).as("by datagram and by connection").isEqualTo(2);
 		this.node.engine.onUnreachable(this.harness.now, this.subject.address, UnreachableReason.CLOSED);
 		this.node.engine.onUnreachable(this.harness.now, this.subject.address, UnreachableReason.REFUSED);
@@ -34,10 +34,10 @@ class RequestedProbeTests {
 	}
 
 	@Test
-	void aMemberThatAnswersStaysAliveAndIsProbedTwiceASecondHoweverOftenItIsDoubted() {
+	void aMemberThatAnswersStaysAliveAndIsProbedTwiceASecondHoweverOftenThatIsRequested() {
 		start();
 		for (int i = 0; i < 1000; i++) {
-			doubt(this.subject.id);
+			requestProbe(this.subject.id);
 			this.harness.run(2 * EngineHarness.MILLI);
 		}
 		assertThat(pings()).as("in two seconds").isEqualTo(2 * 4);
@@ -46,7 +46,7 @@ class RequestedProbeTests {
 	}
 
 	@Test
-	void theNumberOfDoubtedMembersThatAreProbedPerSecondIsLimited() {
+	void theNumberOfRequestedProbesPerSecondIsLimited() {
 		this.node.join();
 		List<TestPeer> peers = new ArrayList<>();
 		for (int i = 0; i < 2 * RequestedProbes.MAX_PER_SECOND; i++) {
@@ -56,7 +56,7 @@ class RequestedProbeTests {
 		}
 		this.harness.run(5 * EngineHarness.MILLI);
 		peers.forEach((peer) -> {
-			doubt(peer.id);
+			requestProbe(peer.id);
 			this.harness.run(5 * EngineHarness.MILLI);
 		});
 		assertThat(this.node.drops(DropReason.RATE_LIMIT)).isBetween(1, RequestedProbes.MAX_PER_SECOND);
@@ -67,8 +67,8 @@ class RequestedProbeTests {
 	@Test
 	void doubtsAboutUnknownMembersAndAboutTheNodeItselfAreIgnored() {
 		start();
-		doubt(this.node.id());
-		doubt(NodeId.ofName(EngineHarness.CLUSTER, "nobody"));
+		requestProbe(this.node.id());
+		requestProbe(NodeId.ofName(EngineHarness.CLUSTER, "nobody"));
 		assertThat(this.node.sent()).noneMatch((packet) -> packet.tells("ping "));
 	}
 
@@ -77,7 +77,7 @@ class RequestedProbeTests {
 		start();
 		this.node.engine.leave(this.harness.now);
 		long before = pings();
-		doubt(this.subject.id);
+		requestProbe(this.subject.id);
 		assertThat(pings()).isEqualTo(before);
 	}
 
@@ -87,7 +87,7 @@ class RequestedProbeTests {
 		this.harness.run(5 * EngineHarness.MILLI);
 	}
 
-	private void doubt(NodeId member) {
+	private void requestProbe(NodeId member) {
 		this.node.engine.probe(this.harness.now, member);
 	}
 

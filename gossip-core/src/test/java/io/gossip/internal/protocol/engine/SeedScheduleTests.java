@@ -40,7 +40,7 @@ class SeedScheduleTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, true, 200, 200", "2, true, 60, 80", "2, false, 10, 14" })
-	void laterLookupsAreRarerInCompanyAndRarestIfAllSeedsAreMembers(int members, boolean hasStranger, int least,
+	void laterLookupsAreRarerWithPeersAndRarestIfAllSeedsAreMembers(int members, boolean hasStranger, int least,
 			int most) {
 		Node node = this.harness.cluster(members, (config) -> config).get(members - 1);
 		if (hasStranger) {

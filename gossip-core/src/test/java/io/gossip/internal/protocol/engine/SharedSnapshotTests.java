@@ -116,7 +116,7 @@ class SharedSnapshotTests {
 
 	@ParameterizedTest
 	@CsvSource({ "500, 512", "500, 64", "4000, 512", "4000, 64" })
-	void aHelperPacesItsShareButNeverTriesThePatienceOfTheJoiner(int metadataBytes, int kilobytesPerSecond) {
+	void aHelperPacesItsShareButNeverExceedsTheTimeoutOfTheJoiner(int metadataBytes, int kilobytesPerSecond) {
 		Node helper = this.harness.node("helper",
 				(config) -> config.set(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC, kilobytesPerSecond * 1024)
 					.set(Settings.PROBE_INTERVAL, Duration.ofSeconds(30)));

@@ -11,7 +11,7 @@ class FlapDampingTests {
 	private final FlapDamping damping = new FlapDamping();
 
 	@Test
-	void theFirstReturnQuadruplesThePatienceAndTheSecondDoesSoAgain() {
+	void theFirstReturnQuadruplesTheTimeoutAndTheSecondDoesSoAgain() {
 		assertThat(this.damping.factor(0, 7, 0)).isEqualTo(1);
 		for (int expected : new int[] { 4, 16, 16 }) {
 			this.damping.onReturn(1000, 7, 0);
@@ -31,7 +31,7 @@ class FlapDampingTests {
 	}
 
 	@Test
-	void aMemberIsUnsteadyAfterTheSecondReturnUntilOneIsForgotten() {
+	void aMemberIsFlappingAfterTheSecondReturnUntilOneIsForgotten() {
 		this.damping.onReturn(0, 7, 1);
 		assertThat(this.damping.isFlapping(0, 7, 1)).isFalse();
 		this.damping.onReturn(0, 7, 1);

@@ -15,10 +15,12 @@ final class HangsCheck extends Check {
 
 	private static final int FAILURES = 3;
 
-	/** The longest pause between two trial calls. */
+	/** The longest backoff between two trial calls. */
 	private static final long TRIAL_MILLIS = 10_000;
 
-	/** The pause begins at a second and doubles, which adds four trials. One is spare. */
+	/**
+	 * The backoff begins at a second and doubles, which adds four trials. One is spare.
+	 */
 	private static final int EARLY_TRIALS = 5;
 
 	private long mostLost;
