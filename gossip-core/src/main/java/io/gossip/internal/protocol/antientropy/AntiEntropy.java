@@ -17,7 +17,8 @@ import io.gossip.internal.protocol.wire.WireReader;
  * that differ. They then exchange the hashes of the records in these parts, and finally
  * the records that one of them lacks. The settings of the node that starts the sync
  * decide which of the two may receive records. A node keeps no state between the packets
- * of a sync. If a packet is lost, the next sync repairs what is left.
+ * of a sync. If a packet is lost, the next sync repairs what is left. This is the
+ * anti-entropy of Demers et al. (1987).
  */
 public final class AntiEntropy {
 

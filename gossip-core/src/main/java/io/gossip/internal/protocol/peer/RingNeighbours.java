@@ -16,6 +16,10 @@ import io.gossip.internal.protocol.membership.ViewHash;
  * which of them are slow.
  *
  * <p>
+ * The rings of observers and subjects are the monitoring topology of Rapid (Suresh et
+ * al., USENIX ATC 2018, section 4.1).
+ *
+ * <p>
  * Only this node's own neighbors are stored. A new member costs one comparison per ring.
  * If a neighbor becomes suspect, fails or leaves, the whole table is scanned once.
  */

@@ -3,9 +3,13 @@ package io.gossip.internal.protocol.probe;
 import java.util.random.RandomGenerator;
 
 /**
- * This node's estimate of its own health. Score 0 is healthy. If several members do not
- * answer, the problem may be this node itself. The higher the score, the longer this node
- * waits for answers before it accuses others (Lifeguard, section IV.A).
+ * This node's estimate of its own health. Score 0 is healthy. The higher the score, the
+ * longer this node waits for answers before it accuses others.
+ *
+ * <p>
+ * This adapts Lifeguard (Dadgar et al., 2017, section IV.A). Unlike there, a failed probe
+ * or a missed NACK does not raise the score. A late probe timer does, and so does a
+ * refuted accusation by or about this node.
  */
 public final class LocalHealth {
 

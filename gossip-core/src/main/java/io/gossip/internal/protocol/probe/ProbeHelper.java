@@ -15,7 +15,7 @@ import io.gossip.internal.protocol.send.PeerExchange;
 /**
  * Helps other nodes with their probes. If a node (the prober) gets no answer from a
  * member, it asks this node to ping the member, too. This node then tells the prober
- * whether the member has answered.
+ * whether the member has answered. This is SWIM's indirect probe, with Lifeguard's NACK.
  */
 public final class ProbeHelper {
 

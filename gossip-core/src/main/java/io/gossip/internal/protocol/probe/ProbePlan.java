@@ -11,7 +11,8 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
  * each member is probed by {@value #RINGS} others, its observers. The member tells them
  * when to ping it, so that their pings are spread over the cycle (see
  * {@link ProberPhases}). A crash is thus noticed after little more than an interval,
- * however large the cluster is.
+ * however large the cluster is. The rings of observers come from Rapid (Suresh et al.,
+ * 2018).
  */
 final class ProbePlan {
 

@@ -17,7 +17,7 @@ import io.gossip.internal.protocol.wire.Piggyback;
  * without waiting for probes. This node pushes new messages: it sends them at once to its
  * successors in the {@link RingNeighbours rings}, except to those that answer late. After
  * that, it sends them to random members at each gossip tick, until they have been sent
- * often enough.
+ * often enough, as in the rumor mongering of Demers et al. (1987).
  */
 public final class Dissemination {
 

@@ -17,7 +17,8 @@ import io.gossip.internal.protocol.send.PeerExchange;
 /**
  * Runs each suspicion from start to end: how long it lasts, who confirms it, which
  * members are asked whether they still hear from the suspect, and whether the suspect is
- * declared failed.
+ * declared failed. Suspicion comes from SWIM (section 4.2) and confirmations from
+ * Lifeguard, whose gradually falling timeout is replaced by a maximum and a minimum.
  */
 public final class SuspicionTracker {
 
