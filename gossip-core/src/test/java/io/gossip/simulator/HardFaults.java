@@ -338,7 +338,7 @@ final class HardFaults {
 		return figures;
 	}
 
-	private static double maxBytes(SimulatedCluster world) {
+	private static double maxKilobytes(SimulatedCluster world) {
 		int max = 0;
 		for (Node node : world.nodes()) {
 			max = (node.index() < world.settings().seeds()) ? max
@@ -361,7 +361,7 @@ final class HardFaults {
 				secondsUntil(world, 60, () -> half.stream().allMatch((node) -> node.phase() == NodePhase.JOINED)));
 		figures.put("converged", secondsUntil(world, 60, world::isConverged));
 		world.run(Duration.ofSeconds(10));
-		figures.put("kBMax", maxBytes(world));
+		figures.put("kBMax", maxKilobytes(world));
 		return figures;
 	}
 
@@ -383,7 +383,7 @@ final class HardFaults {
 		}
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("joined", slowest);
-		figures.put("kBMax", maxBytes(world));
+		figures.put("kBMax", maxKilobytes(world));
 		return figures;
 	}
 
@@ -397,7 +397,7 @@ final class HardFaults {
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("converged", secondsUntil(world, 60, world::isConverged));
 		world.run(SECOND.multipliedBy(10));
-		figures.put("kBMax", maxBytes(world));
+		figures.put("kBMax", maxKilobytes(world));
 		figures.put("healthyFailed", (double) world.statistics().falsePositiveCount());
 		return figures;
 	}

@@ -326,7 +326,8 @@ class SimulatedApplicationTests {
 		services.newTaskQueue()
 			.schedule(Duration.ofSeconds(99), () -> this.heard.add(services.nanoTime() - startNanos));
 		assertThat(this.world.runUntil((now) -> !this.heard.isEmpty(), Duration.ofMinutes(5))).isTrue();
-		assertThat((long) this.heard.get(0)).isBetween(99_000_000_000L, 99_000_001_000L);
+		assertThat((long) this.heard.get(0)).isBetween(Duration.ofSeconds(99).toNanos(),
+				Duration.ofSeconds(99).plusNanos(1000).toNanos());
 		assertThat(Math.round(this.world.now().toMillis() / 1000.0)).isEqualTo((gain > 0) ? 90 : 110);
 		this.world.validate();
 	}

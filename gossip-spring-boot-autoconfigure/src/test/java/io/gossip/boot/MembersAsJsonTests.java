@@ -22,6 +22,8 @@ class MembersAsJsonTests {
 	@Test
 	void aMemberHasAHostAPortAndAnIdThatJavaScriptDoesNotRound() {
 		JsonNode json = JsonMapper.shared().valueToTree(this.member);
+		assertThat(json.propertyNames()).containsExactlyInAnyOrder("id", "startId", "name", "address", "zone",
+				"metadata", "contentVersion");
 		assertThat(json.get("name").asString()).isEqualTo("node-3");
 		assertThat(json.get("address").get("host").asString()).isEqualTo("10.0.0.7");
 		assertThat(json.get("address").get("port").asInt()).isEqualTo(7946);

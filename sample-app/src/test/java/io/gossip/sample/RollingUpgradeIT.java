@@ -83,7 +83,7 @@ class RollingUpgradeIT {
 	static void compileNewerBuilds() throws IOException {
 		for (VersionRange build : List.of(NEXT, AFTER_NEXT)) {
 			String source = Files.readString(WIRE.resolve("WireLimits.java"))
-				.replaceFirst("PROTOCOL_VERSION = \\d+;", "PROTOCOL_VERSION = " + build.highest() + ";")
+				.replaceFirst("\\bPROTOCOL_VERSION = \\d+;", "PROTOCOL_VERSION = " + build.highest() + ";")
 				.replaceFirst("MIN_PROTOCOL_VERSION = \\d+;", "MIN_PROTOCOL_VERSION = " + build.lowest() + ";");
 			Path limits = Files.writeString(builds.resolve("WireLimits.java"), source);
 			// The compiler copies the constants into the classes that use them.

@@ -15,7 +15,7 @@ public final class ClusterEvents implements RunListener {
 
 	private final Callbacks callbacks;
 
-	private final int maxQueue;
+	private final int maxQueued;
 
 	private final EventQueue logged;
 
@@ -23,10 +23,10 @@ public final class ClusterEvents implements RunListener {
 
 	private final List<EventQueue> queues = new CopyOnWriteArrayList<>();
 
-	public ClusterEvents(Callbacks callbacks, int maxQueue, MembershipLog log) {
+	public ClusterEvents(Callbacks callbacks, int maxQueued, MembershipLog log) {
 		this.callbacks = callbacks;
-		this.maxQueue = maxQueue;
-		this.logged = new EventQueue(callbacks, maxQueue);
+		this.maxQueued = maxQueued;
+		this.logged = new EventQueue(callbacks, maxQueued);
 		this.logged.subscribe((event) -> {
 			log.add(event);
 			if (this.logged.queued() == 0) {
@@ -37,7 +37,7 @@ public final class ClusterEvents implements RunListener {
 	}
 
 	private EventQueue newQueue() {
-		EventQueue queue = new EventQueue(this.callbacks, this.maxQueue);
+		EventQueue queue = new EventQueue(this.callbacks, this.maxQueued);
 		this.queues.add(queue);
 		return queue;
 	}

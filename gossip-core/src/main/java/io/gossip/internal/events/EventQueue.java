@@ -14,7 +14,7 @@ public final class EventQueue extends ListenerQueue<ClusterEvent> {
 
 	private final Warnings warnings;
 
-	private final int maxQueue;
+	private final int maxQueued;
 
 	/**
 	 * The length at which events are merged next. It grows if many remain after a merge,
@@ -24,26 +24,26 @@ public final class EventQueue extends ListenerQueue<ClusterEvent> {
 
 	private long coalesced;
 
-	public EventQueue(Callbacks callbacks, int maxQueue) {
+	public EventQueue(Callbacks callbacks, int maxQueued) {
 		super(callbacks, "cluster events");
 		this.warnings = callbacks.warnings();
-		this.maxQueue = maxQueue;
+		this.maxQueued = maxQueued;
 	}
 
 	@Override
 	protected boolean add(ArrayDeque<ClusterEvent> waiting, ClusterEvent event) {
 		if (waiting.isEmpty()) {
-			this.coalesceAt = this.maxQueue;
+			this.coalesceAt = this.maxQueued;
 		}
 		else if (waiting.size() >= this.coalesceAt) {
 			int merged = EventCoalescer.coalesce(waiting);
 			if (merged > 0) {
-				this.warnings.raise(Warning.EVENTS_MERGED, this.maxQueue
+				this.warnings.raise(Warning.EVENTS_MERGED, this.maxQueued
 						+ " cluster events wait for slow listeners, so events about the same member are being merged."
 						+ " Make the listeners faster, or raise gossip.advanced.limits.max-queued-events.");
 			}
 			this.coalesced += merged;
-			this.coalesceAt = Math.max(this.maxQueue, 2 * waiting.size());
+			this.coalesceAt = Math.max(this.maxQueued, 2 * waiting.size());
 		}
 		return waiting.add(event);
 	}

@@ -259,12 +259,12 @@ public final class JoinMonitor implements RunListener {
 		if (found == null) {
 			return "The lookup of its seeds has not finished.";
 		}
-		Map<String, List<String>> byFate = new LinkedHashMap<>();
+		Map<String, List<String>> byOutcome = new LinkedHashMap<>();
 		found.addresses()
-			.forEach((seed) -> byFate.computeIfAbsent(describeOutcome(seed), (fate) -> new ArrayList<>())
+			.forEach((seed) -> byOutcome.computeIfAbsent(describeOutcome(seed), (outcome) -> new ArrayList<>())
 				.add(seed.toString()));
 		List<String> parts = new ArrayList<>();
-		byFate.forEach((fate, addresses) -> parts.add(Names.list(addresses, MAX_SHOWN) + " " + fate));
+		byOutcome.forEach((outcome, addresses) -> parts.add(Names.list(addresses, MAX_SHOWN) + " " + outcome));
 		parts.addAll(found.problems());
 		List<String> names = found.texts()
 			.stream()

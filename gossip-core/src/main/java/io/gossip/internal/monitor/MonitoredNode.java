@@ -17,7 +17,7 @@ public interface MonitoredNode {
 	boolean isCutOff();
 
 	/** Returns whether this node refuses the certificate of a member. */
-	boolean isCertificateRefused(Member member);
+	boolean isCertificateRevoked(Member member);
 
 	/** Returns whether a packet from a member has arrived after the given time. */
 	boolean hasHeardSince(Member member, long sinceNanos);

@@ -88,7 +88,7 @@ public final class PartitionMonitor implements RunListener {
 
 	@Override
 	public void onEvent(ClusterEvent event) {
-		if (event instanceof MemberEvent.Failed failed && this.node.isCertificateRefused(failed.member())) {
+		if (event instanceof MemberEvent.Failed failed && this.node.isCertificateRevoked(failed.member())) {
 			// The silence of such a member says nothing about the network.
 			this.silences.remove(failed.member().id());
 		}

@@ -30,7 +30,7 @@ public record FoundSeeds(List<Address> addresses, List<List<Address>> bySeed, bo
 	/** Returns the seeds of a node that has a fixed list of addresses. */
 	public static FoundSeeds of(List<Address> seeds, Address own) {
 		List<Address> others = seeds.stream().filter((seed) -> !seed.equals(own)).toList();
-		return new FoundSeeds(others, List.of(), others.isEmpty(), false);
+		return new FoundSeeds(others, List.of(), others.isEmpty(), /* hasProblems= */ false);
 	}
 
 }

@@ -41,7 +41,7 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	}
 
 	@Override
-	public boolean isCertificateRefused(Member member) {
+	public boolean isCertificateRevoked(Member member) {
 		return this.node.config().sslContext().isPresent()
 				&& Objects.requireNonNull(this.node.revoked().get()).contains(member.name());
 	}

@@ -50,7 +50,7 @@ final class Publisher {
 	/** After this many unanswered summaries, gossip may still find a way around. */
 	private static final int SUMMARIES_BEFORE_GOSSIP = 2;
 
-	/** The pause before a reminder is this fraction of the last message's age. */
+	/** The delay before a reminder is this fraction of the last message's age. */
 	private static final int REMINDERS_PER_AGE = 5;
 
 	private static final int MAX_REPLAY_BYTES = 64 * 1024;

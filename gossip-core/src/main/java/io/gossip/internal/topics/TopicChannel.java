@@ -34,7 +34,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private final Messenger messenger;
 
-	private final int maxQueue;
+	private final int maxQueued;
 
 	private final Predicate<Member> audience;
 
@@ -54,13 +54,13 @@ final class TopicChannel extends ListenerQueue<Object> {
 	/** Messages that were published before this time do not concern this node. */
 	private long sinceNanos;
 
-	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, int maxQueue,
+	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, int maxQueued,
 			Predicate<Member> audience) {
 		super(callbacks, "topic '" + name + "'");
 		this.name = name;
 		this.scheduler = scheduler;
 		this.messenger = messenger;
-		this.maxQueue = maxQueue;
+		this.maxQueued = maxQueued;
 		this.audience = audience;
 		this.sinceNanos = scheduler.nanoTime();
 	}
@@ -136,14 +136,14 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	synchronized boolean hasRoom() {
-		boolean hasRoom = queued() < this.maxQueue && this.queuedBytes < MAX_QUEUED_BYTES;
+		boolean hasRoom = queued() < this.maxQueued && this.queuedBytes < MAX_QUEUED_BYTES;
 		this.wasFull |= !hasRoom;
 		return hasRoom;
 	}
 
 	/** The last messages of leaving publishers may exceed the limits by one history. */
 	synchronized boolean hasReserve() {
-		return queued() - this.maxQueue < History.MAX_BYTES / History.ENTRY_BYTES
+		return queued() - this.maxQueued < History.MAX_BYTES / History.ENTRY_BYTES
 				&& this.queuedBytes - MAX_QUEUED_BYTES < History.MAX_BYTES;
 	}
 
@@ -181,7 +181,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * @return false if the message is rejected, because too many already wait for that
 	 */
 	synchronized boolean deliverDirect(Member sender, byte[] payload, Runnable receipt) {
-		if (this.receipts.size() >= this.maxQueue || this.queuedBytes >= 2 * MAX_QUEUED_BYTES) {
+		if (this.receipts.size() >= this.maxQueued || this.queuedBytes >= 2 * MAX_QUEUED_BYTES) {
 			return false;
 		}
 		if (hasRoom() && this.receipts.isEmpty()) {
@@ -217,7 +217,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 			this.scheduler.execute(receipt);
 		}
 		// A fast publisher would outrun its history while the inboxes wait for a timer.
-		if (this.wasFull && queued() <= this.maxQueue / 2 && this.queuedBytes <= MAX_QUEUED_BYTES / 2) {
+		if (this.wasFull && queued() <= this.maxQueued / 2 && this.queuedBytes <= MAX_QUEUED_BYTES / 2) {
 			this.wasFull = false;
 			this.scheduler.execute(() -> this.inboxes.values().forEach(Inbox::onRoom));
 		}

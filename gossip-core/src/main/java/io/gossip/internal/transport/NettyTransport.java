@@ -21,7 +21,7 @@ public final class NettyTransport implements Transport {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
-	private static final Duration NAME_PAUSE = Duration.ofMillis(250);
+	private static final Duration NAME_RETRY_DELAY = Duration.ofMillis(250);
 
 	private final EventLoopScheduler scheduler;
 
@@ -49,7 +49,7 @@ public final class NettyTransport implements Transport {
 					LOGGER.info("Waiting up to {} ms (gossip.join.timeout) for DNS to know gossip.{} {}",
 							config.get(Settings.JOIN_TIMEOUT).toMillis(), ex.setting(), ex.value());
 				}
-				this.scheduler.awaitQuietly(new CompletableFuture<>(), NAME_PAUSE);
+				this.scheduler.awaitQuietly(new CompletableFuture<>(), NAME_RETRY_DELAY);
 			}
 		}
 	}

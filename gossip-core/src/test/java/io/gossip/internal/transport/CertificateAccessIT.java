@@ -232,7 +232,7 @@ class CertificateAccessIT {
 	}
 
 	@Test
-	void aRevokedMemberIsShutOutUntilItIsReinstated() throws Exception {
+	void aRevokedMemberIsRefusedUntilItIsReinstated() throws Exception {
 		List<GossipNode> all = new ArrayList<>();
 		for (String name : List.of("first", "second", "revoked")) {
 			SSLContext context = this.authority.issue(name);

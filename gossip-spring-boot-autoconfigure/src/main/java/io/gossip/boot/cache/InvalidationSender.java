@@ -31,7 +31,7 @@ final class InvalidationSender {
 
 	private static final int MESSAGE_BYTES = 16 * 1024;
 
-	private static final Duration PAUSE = Duration.ofMillis(10);
+	private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
@@ -55,7 +55,7 @@ final class InvalidationSender {
 
 	private long overloadedNanos;
 
-	private boolean isPausing;
+	private boolean isThrottled;
 
 	private final AtomicInteger retries = new AtomicInteger();
 
@@ -86,13 +86,13 @@ final class InvalidationSender {
 				this.allowance = 0;
 				add(Invalidation.of(ClearCause.OVERLOAD));
 			}
-			sendUnlessPausing();
+			sendUnlessThrottled();
 		}
 	}
 
 	synchronized void clear(ClearCause cause) {
 		add(Invalidation.of(cause));
-		sendUnlessPausing();
+		sendUnlessThrottled();
 	}
 
 	private void add(Invalidation invalidation) {
@@ -108,16 +108,16 @@ final class InvalidationSender {
 		}
 	}
 
-	private void sendUnlessPausing() {
-		if (!this.isPausing) {
-			sendAndPause();
+	private void sendUnlessThrottled() {
+		if (!this.isThrottled) {
+			sendAndReschedule();
 		}
 	}
 
-	private synchronized void sendAndPause() {
-		this.isPausing = this.clear != null || !this.keys.isEmpty();
-		if (this.isPausing) {
-			this.timer.schedule(PAUSE, this::sendAndPause);
+	private synchronized void sendAndReschedule() {
+		this.isThrottled = this.clear != null || !this.keys.isEmpty();
+		if (this.isThrottled) {
+			this.timer.schedule(MIN_INTERVAL, this::sendAndReschedule);
 			if (this.clear != ClearCause.OVERLOAD || this.services.nanoTime() - this.overloadedNanos >= SECOND_NANOS) {
 				flush();
 			}
@@ -175,7 +175,7 @@ final class InvalidationSender {
 	private synchronized void retry(Invalidation message) {
 		this.retries.decrementAndGet();
 		add(message);
-		sendUnlessPausing();
+		sendUnlessThrottled();
 	}
 
 }

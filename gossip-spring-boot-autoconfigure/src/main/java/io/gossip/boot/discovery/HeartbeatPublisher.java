@@ -16,7 +16,7 @@ import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
  */
 final class HeartbeatPublisher {
 
-	private static final Duration PAUSE = Duration.ofMillis(500);
+	private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
 
 	private final Consumer<? super HeartbeatEvent> publisher;
 
@@ -27,7 +27,7 @@ final class HeartbeatPublisher {
 	// These two are used only on the queue.
 	private long changes;
 
-	private boolean isPausing;
+	private boolean isThrottled;
 
 	private HeartbeatPublisher(NodeServices services, Consumer<? super HeartbeatEvent> publisher) {
 		this.publisher = publisher;
@@ -47,15 +47,15 @@ final class HeartbeatPublisher {
 	}
 
 	private void publishIfDue() {
-		if (!this.isPausing && this.isDue.getAndSet(false)) {
-			this.isPausing = true;
-			this.queue.schedule(PAUSE, this::endPause);
+		if (!this.isThrottled && this.isDue.getAndSet(false)) {
+			this.isThrottled = true;
+			this.queue.schedule(MIN_INTERVAL, this::endInterval);
 			this.publisher.accept(new HeartbeatEvent(this, ++this.changes));
 		}
 	}
 
-	private void endPause() {
-		this.isPausing = false;
+	private void endInterval() {
+		this.isThrottled = false;
 		publishIfDue();
 	}
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * How long updates took to reach this node.
  *
  * @param medianMillis the median: half of the last updates took less time
- * @param p99Millis the time of slow updates: 99 % of the last updates took less
+ * @param p99Millis the 99th percentile: 99 % of the last updates took less
  */
 record SpreadDescriptor(long medianMillis, long p99Millis) {
 

@@ -53,7 +53,7 @@ class HeartbeatPublisherTests {
 	}
 
 	@Test
-	void changesWithinThePauseShareOneEventAndTheLastIsNeverLost() {
+	void changesWithinTheIntervalShareOneEventAndTheLastIsNeverLost() {
 		for (int i = 0; i < 40; i++) {
 			this.applications.world().addNode().start();
 		}

@@ -114,14 +114,14 @@ class TwoInstancesTests {
 		}
 		finally {
 			assertThat(post(quotes, "{\"action\":\"rejoin\"}").statusCode()).isEqualTo(200);
-			await(() -> get(quotes, "health/readiness").statusCode() == 200 && isIn("quotes"));
+			await(() -> get(quotes, "health/readiness").statusCode() == 200 && isLive("quotes"));
 		}
 	}
 
 	@Test
 	void theListenerIsToldOfAnInstanceThatDies(CapturedOutput output) {
 		try (ConfigurableApplicationContext third = run("third", address(orders))) {
-			await(() -> isIn("third"));
+			await(() -> isLive("third"));
 			third.getBean(GossipNode.class).halt();
 			await(() -> output.getOut().contains("is gone"));
 			assertThat(output).containsPattern("third \\(127\\.0\\.0\\.1:\\d+\\) is gone");
@@ -149,7 +149,7 @@ class TwoInstancesTests {
 		return context.getBean(GossipCluster.class).view().count(MemberState.ALIVE);
 	}
 
-	private static boolean isIn(String name) {
+	private static boolean isLive(String name) {
 		return members().anyMatch((member) -> member.name().equals(name));
 	}
 

@@ -17,8 +17,8 @@ import io.gossip.internal.protocol.wire.WireReader;
  * that differ. They then exchange the hashes of the records in these parts, and finally
  * the records that one of them lacks. The settings of the node that starts the sync
  * decide which of the two may receive records. A node keeps no state between the packets
- * of a sync. If a packet is lost, the next sync repairs what is left. This is the
- * anti-entropy of Demers et al. (1987).
+ * of a sync. If a packet is lost, the next sync repairs what is left. The idea of
+ * anti-entropy comes from Demers et al. (1987).
  */
 public final class AntiEntropy {
 
@@ -146,10 +146,10 @@ public final class AntiEntropy {
 	 * according to this node.
 	 * @param prefix the number of the inner node above the leaves
 	 * @param leaves one bit for each leaf below that node, set if its hashes are included
-	 * @param peerTakes whether the peer wants records from this node
+	 * @param peerPulls whether the peer wants records from this node
 	 * @param reader the hashes, four bytes each
 	 */
-	public void onLeaves(int prefix, int leaves, boolean peerTakes, WireReader reader) {
+	public void onLeaves(int prefix, int leaves, boolean peerPulls, WireReader reader) {
 		int count = reader.remaining() / Integer.BYTES;
 		takeHashes(reader, count);
 		this.unlisted.clear();
@@ -163,7 +163,7 @@ public final class AntiEntropy {
 				this.held.set(place);
 			}
 			boolean isLive = this.table.isLive(slot);
-			if (isLive && place < 0 && peerTakes) {
+			if (isLive && place < 0 && peerPulls) {
 				this.unlisted.add(slot);
 			}
 			else if (!isLive && place >= 0 && this.actions.mayReport(slot)) {

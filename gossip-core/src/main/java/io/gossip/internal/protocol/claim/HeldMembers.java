@@ -81,8 +81,8 @@ public final class HeldMembers {
 
 	/**
 	 * Handles a zone that has just become unreachable. Recent failures of its members are
-	 * reverted, and suspicions of its members pause. Neither applies to crashes, which a
-	 * partition does not explain.
+	 * reverted, and suspicions of its members are suspended. Neither applies to crashes,
+	 * which a partition does not explain.
 	 */
 	public void holdZone(long nowNanos, int zone) {
 		for (int slot = 0; slot < this.table.slots(); slot++) {

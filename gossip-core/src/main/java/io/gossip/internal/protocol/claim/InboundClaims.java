@@ -152,7 +152,7 @@ public final class InboundClaims {
 			}
 			return;
 		}
-		if (isKnown ? !believesRecord(header, record, slot) : needsVerification(header, record)) {
+		if (isKnown ? !believesRecord(header, record, slot) : shouldIgnore(header, record)) {
 			return;
 		}
 		long bornNanos = this.packet.bornNanos(header, record.ageMillis());
@@ -180,7 +180,7 @@ public final class InboundClaims {
 	 * forgotten the member or gets no answer, it tells the peer that the member has
 	 * failed.
 	 */
-	private boolean needsVerification(PacketHeader header, RecordCursor record) {
+	private boolean shouldIgnore(PacketHeader header, RecordCursor record) {
 		if (header.sender() == record.subject()) {
 			return false;
 		}

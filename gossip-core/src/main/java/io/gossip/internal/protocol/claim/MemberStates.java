@@ -280,9 +280,9 @@ public final class MemberStates {
 	}
 
 	/**
-	 * Pauses the suspicions of members of an unreachable zone, except of crashed ones. If
-	 * the zone is still unreachable at the given time, this node declares these members
-	 * failed.
+	 * Suspends the suspicions of members of an unreachable zone, except of crashed ones.
+	 * If the zone is still unreachable at the given time, this node declares these
+	 * members failed.
 	 * @param untilNanos when the zone will have been unreachable for too long
 	 */
 	void suspendSuspicions(int zone, long untilNanos) {

@@ -65,7 +65,7 @@ final class MissingSnapshotParts {
 	}
 
 	/**
-	 * Handles a member that is busy or cannot be reached. After a pause, the joiner must
+	 * Handles a member that is busy or cannot be reached. After a delay, the joiner must
 	 * ask another member for the share that it wanted from this one.
 	 * @param to the address of the member
 	 */

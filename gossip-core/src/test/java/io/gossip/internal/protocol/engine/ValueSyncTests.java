@@ -54,7 +54,7 @@ class ValueSyncTests {
 	}
 
 	@Test
-	void aNewDifferenceDoesNotWaitForThePauseOfAnOldOne() {
+	void aNewDifferenceDoesNotWaitForTheBackoffOfAnOldOne() {
 		assertThat(secondsOfQuestions(72, (second) -> (second < 70) ? 1 : 2)).endsWith(60, 70);
 	}
 

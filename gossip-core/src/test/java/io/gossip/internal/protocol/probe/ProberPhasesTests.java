@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.probe;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -10,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class ProberPhasesTests {
 
-	private static final long INTERVAL = 1_000_000_000L;
+	private static final long INTERVAL = Duration.ofSeconds(1).toNanos();
 
 	private static final long CYCLE = ProbePlan.cycleNanos(INTERVAL);
 

@@ -1,5 +1,6 @@
 package io.gossip.simulator.cli.report;
 
+import java.time.Duration;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class PlotTests {
 	void steadyGrowthIsPlottedAsADiagonal() {
 		Incident start = new Incident(600);
 		for (int i = 0; i < 600; i++) {
-			start.knows(i, (i + 1) * 100_000_000L);
+			start.knows(i, (i + 1) * Duration.ofMillis(100).toNanos());
 		}
 		List<String> lines = Plot.of(new Curve(Change.JOIN, List.of(start))).lines().toList();
 		assertThat(lines.get(0))
@@ -27,9 +28,9 @@ class PlotTests {
 	void aFarOutlierIsPrintedInsteadOfPlotted() {
 		Incident start = new Incident(1000);
 		for (int i = 0; i < 999; i++) {
-			start.knows(i, 1_000_000L);
+			start.knows(i, Duration.ofMillis(1).toNanos());
 		}
-		start.knows(999, 9_000_000_000L);
+		start.knows(999, Duration.ofSeconds(9).toNanos());
 		assertThat(Plot.of(new Curve(Change.JOIN, List.of(start)))).contains("1.6 ms").endsWith("the last one: 9 s\n");
 	}
 

@@ -57,7 +57,7 @@ class ConnectionModelTests {
 		this.links.zonePair(0, 0, PLAIN.withLoss(0.3));
 		for (int i = 0; i < 100; i++) {
 			send(0, address(1), i + 1);
-			runUntil(this.nowNanos + 3_000_000);
+			runUntil(this.nowNanos + Duration.ofMillis(3).toNanos());
 		}
 		runUntil(60 * SECOND);
 		List<String> expected = new ArrayList<>();
@@ -88,7 +88,7 @@ class ConnectionModelTests {
 	void openingAConnectionTakesOneMoreRoundTrip() {
 		send(0, address(1), 10);
 		runUntil(SECOND);
-		assertThat(this.times.get(0)).isBetween(15_000_000L, 120_000_000L);
+		assertThat(this.times.get(0)).isBetween(Duration.ofMillis(15).toNanos(), Duration.ofMillis(120).toNanos());
 	}
 
 	@Test
@@ -131,7 +131,7 @@ class ConnectionModelTests {
 		send(0, address(1), 7);
 		runUntil(5 * SECOND);
 		assertThat(this.log).containsExactly("0 misses REFUSED");
-		assertThat(this.times.get(0)).isBetween(10_000_000L, 80_000_000L);
+		assertThat(this.times.get(0)).isBetween(Duration.ofMillis(10).toNanos(), Duration.ofMillis(80).toNanos());
 	}
 
 	@Test
@@ -153,7 +153,7 @@ class ConnectionModelTests {
 		cut.heal();
 		runUntil(5 * SECOND);
 		assertThat(this.log).containsExactly("1 gets 7");
-		assertThat(this.times.get(0)).isBetween(SECOND, SECOND + 100_000_000L);
+		assertThat(this.times.get(0)).isBetween(SECOND, SECOND + Duration.ofMillis(100).toNanos());
 	}
 
 	@Test

@@ -47,9 +47,10 @@ class NetworkTests {
 		this.links.zonePair(0, 0, PLAIN.withReplay(1));
 		send(0, 2, 1);
 		this.events.pop();
-		assertThat(this.events.timeNanos()).isLessThan(100_000_000L);
+		assertThat(this.events.timeNanos()).isLessThan(Duration.ofMillis(100).toNanos());
 		this.events.pop();
-		assertThat(this.events.timeNanos()).isBetween(1_000_000_000L, 30_000_000_000L);
+		assertThat(this.events.timeNanos()).isBetween(Duration.ofSeconds(1).toNanos(),
+				Duration.ofSeconds(30).toNanos());
 	}
 
 	@Test
@@ -69,7 +70,7 @@ class NetworkTests {
 	void aDelayedDatagramIsOvertakenByLaterOnes() {
 		this.links.zonePair(0, 0, PLAIN.withReordering(0.5, Duration.ofMillis(200)));
 		for (int i = 0; i < 100; i++) {
-			this.network.send(i * 10_000_000L, node(0), address(2), PACKET, 0, 50 + i % 2);
+			this.network.send(i * Duration.ofMillis(10).toNanos(), node(0), address(2), PACKET, 0, 50 + i % 2);
 		}
 		int overtaken = 0;
 		int last = -1;
@@ -89,7 +90,7 @@ class NetworkTests {
 			long sent = second * 1_000_000_000L;
 			this.network.send(sent, node(0), address(2), PACKET, 0, 100);
 			this.events.pop();
-			late += (this.events.timeNanos() - sent >= 1_000_000_000L) ? 1 : 0;
+			late += (this.events.timeNanos() - sent >= Duration.ofSeconds(1).toNanos()) ? 1 : 0;
 		}
 		assertThat(late).isBetween(230, 370);
 	}
