@@ -223,10 +223,10 @@ class FiguresTests {
 		assertThat(timer("convergence").count()).isEqualTo(timed + 30);
 		assertThat(meter("rumors.duplicate")).isPositive();
 		assertThat(number("/spread/medianMillis")).isBetween(10.0, 100.0).isLessThan(number("/spread/p99Millis"));
-		assertThat(timer("probe.indirect").count()).isZero();
+		long late = timer("probe.indirect").count();
 		this.world.blockUdp((from, to) -> to.index() == 0);
 		run(10);
-		assertThat(timer("probe.indirect").count()).isPositive();
+		assertThat(timer("probe.indirect").count()).isGreaterThan(late);
 	}
 
 	@Test

@@ -10,11 +10,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.gossip.testing.ChildProcess;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 
 import static io.gossip.boot.health.WatchedCluster.DIVERGENCE;
 import static io.gossip.boot.health.WatchedCluster.UPDATES;
@@ -27,6 +32,19 @@ class DivergenceAlertIT {
 
 	@TempDir
 	Path folder;
+
+	private final LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+
+	/** The joins of a thousand members would bury the figures. */
+	@BeforeEach
+	void logOnlyWarnings() {
+		this.logging.setLogLevel("io.gossip", LogLevel.WARN);
+	}
+
+	@AfterEach
+	void resetTheLogLevel() {
+		this.logging.setLogLevel("io.gossip", null);
+	}
 
 	@Tag("system")
 	@ParameterizedTest
