@@ -160,14 +160,7 @@ class MonitoringIT {
 	@Test
 	@Tag("system")
 	void theDashboardNamesAnInstanceThatNoLongerAnswers(@TempDir Path folder) throws Exception {
-		String query = JsonMapper.shared()
-			.readTree(DASHBOARD)
-			.findValues("expr")
-			.stream()
-			.map((expression) -> expression.asString().replace("$cluster", "shop").replace("$namespace", ""))
-			.filter((expression) -> expression.startsWith("max by (instance, name, version)"))
-			.findFirst()
-			.orElseThrow();
+		String query = dashboardQuery("max by (instance, name, version)");
 		Path file = Files.writeString(folder.resolve("names.yml"), """
 				tests:
 				  - interval: 15s
@@ -188,6 +181,34 @@ class MonitoringIT {
 				          - { labels: '{instance="b", name="other"}', value: 0 }
 				""".formatted(query));
 		promtool("test", file);
+	}
+
+	@Test
+	@Tag("system")
+	void theDashboardDoesNotCountTheViewOfANodeThatHasLeft(@TempDir Path folder) throws Exception {
+		Path file = Files.writeString(folder.resolve("views.yml"), """
+				tests:
+				  - interval: 1m
+				    input_series:
+				      - { series: 'gossip_view_hash{gossip_cluster="shop", instance="a"}', values: '11 11' }
+				      - { series: 'gossip_view_hash{gossip_cluster="shop", instance="b"}', values: '12 12' }
+				      - { series: 'gossip_phase{gossip_cluster="shop", instance="b", phase="left"}', values: '0 1' }
+				    promql_expr_test:
+				      - { expr: '%1$s', eval_time: 0m, exp_samples: [ { value: 2 } ] }
+				      - { expr: '%1$s', eval_time: 1m, exp_samples: [ { value: 1 } ] }
+				""".formatted(dashboardQuery("count(count_values")));
+		promtool("test", file);
+	}
+
+	private static String dashboardQuery(String beginning) {
+		return JsonMapper.shared()
+			.readTree(DASHBOARD)
+			.findValues("expr")
+			.stream()
+			.map((expression) -> expression.asString().replace("$cluster", "shop").replace("$namespace", ""))
+			.filter((expression) -> expression.startsWith(beginning))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	private static void promtool(String what, Path file) {
