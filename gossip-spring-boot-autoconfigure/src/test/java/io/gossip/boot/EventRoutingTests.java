@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -45,6 +47,14 @@ class EventRoutingTests {
 		this.applications.start(Object.class);
 		assertThat(recorder.members).first().isInstanceOf(MemberEvent.Joined.class);
 		assertThat(recorder.own).hasSize(2);
+	}
+
+	@Test
+	void anApplicationListenerNeedsAWildcardToHearAFamilyOfEvents() {
+		PayloadListeners listeners = this.applications.start(PayloadListeners.class).getBean(PayloadListeners.class);
+		this.applications.start(Object.class);
+		assertThat(listeners.withWildcard).first().isInstanceOf(MemberEvent.Joined.class);
+		assertThat(listeners.withoutWildcard).isEmpty();
 	}
 
 	@Test
@@ -128,6 +138,32 @@ class EventRoutingTests {
 		void on(MemberEvent.Joined event) {
 			this.thread.complete(Thread.currentThread().getName());
 		}
+
+	}
+
+	static class PayloadListeners {
+
+		private final List<MemberEvent> withWildcard = new ArrayList<>();
+
+		private final List<MemberEvent> withoutWildcard = new ArrayList<>();
+
+		@Bean
+		WithWildcard withWildcard() {
+			return (event) -> this.withWildcard.add(event.getPayload());
+		}
+
+		@Bean
+		WithoutWildcard withoutWildcard() {
+			return (event) -> this.withoutWildcard.add(event.getPayload());
+		}
+
+	}
+
+	interface WithWildcard extends ApplicationListener<PayloadApplicationEvent<? extends MemberEvent>> {
+
+	}
+
+	interface WithoutWildcard extends ApplicationListener<PayloadApplicationEvent<MemberEvent>> {
 
 	}
 

@@ -31,6 +31,9 @@ class PastedReadmeIT {
 			first.awaitOutput(" is gone");
 			assertThat(get(8080, "health/gossip", MediaType.APPLICATION_JSON)).contains("\"status\":\"UP\"",
 					"\"alive\":1", "\"failed\":1");
+			for (String meter : new String[] { "gossip.view.hash", "gossip.view.divergence", "gossip.suspicions.rate" }) {
+				assertThat(get(8080, "metrics/" + meter, MediaType.APPLICATION_JSON)).contains(meter, "\"VALUE\"");
+			}
 		}
 	}
 
