@@ -88,7 +88,8 @@ public enum GossipMeters implements MeterDocumentation {
 	/**
 	 * Nodes with equal values have the same members.
 	 */
-	VIEW_HASH("gossip.view.hash", Meter.Type.GAUGE, null, "View hash, the same seven digits as everywhere else"),
+	VIEW_HASH("gossip.view.hash", Meter.Type.GAUGE, null,
+			"Hash of the view, which is equal on nodes that see the same members"),
 
 	VIEW_DIVERGENCE("gossip.view.divergence", Meter.Type.GAUGE, null,
 			"Share (0 to 1) of the members heard recently whose view hash differs from this node's"),

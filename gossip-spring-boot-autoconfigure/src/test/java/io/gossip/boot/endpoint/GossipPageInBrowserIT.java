@@ -68,7 +68,7 @@ class GossipPageInBrowserIT {
 			TestNode.awaitAlive(one, 3);
 			TestNode.awaitAlive(two, 3);
 			open(one);
-			browser.await("#headline", "All 3 members are well");
+			browser.await("#headline", "All 3 members are healthy");
 			TestNode.crash(three, one);
 			TestNode.await("the failure", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			browser.await("#headline", "three failed");
@@ -154,7 +154,7 @@ class GossipPageInBrowserIT {
 			two.getBean(Caching.class).change("a-secret-key");
 			browser.await("#caches [data-column='Keys received']", "1");
 			browser.await("#caches", "prices2 of 3 instancesnot by three");
-			browser.await("#headline", "All 3 members are well");
+			browser.await("#headline", "All 3 members are healthy");
 			assertThat(browser.text("#caches")).contains("not sharedcarts");
 			assertThat(TestNode.get(one, "/actuator/gossip").body()).doesNotContain("a-secret-key");
 			two.getBean(CacheManager.class).getCache("prices").clear();
@@ -226,7 +226,7 @@ class GossipPageInBrowserIT {
 						"--gossip.node.name=two")) {
 			TestNode.awaitAlive(one, 2);
 			open(one);
-			browser.await("#headline", "All 2 members are well");
+			browser.await("#headline", "All 2 members are healthy");
 			one.stop();
 			browser.await("#headline", "one does not answer");
 			assertThat(browser.text("#headline"))

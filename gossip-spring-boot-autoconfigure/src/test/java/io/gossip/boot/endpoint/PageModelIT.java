@@ -80,14 +80,14 @@ class PageModelIT {
 				return [cluster.facts[0].title, figures(cluster)[0].value, figures(cluster)[0].of].join(' ');
 				""";
 		assertThat(evaluate(script.formatted(9))).isEqualTo("orders-1 failed 11 of 12");
-		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are well 11 false");
+		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are healthy 11 false");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "EJECTED, orders-1 does not answer calls", "REVOKED, orders-1 is revoked",
 			"STARTING, orders-1 is starting", "DRAINING, orders-1 is draining",
 			"OUT_OF_SERVICE, orders-1 is out of service", "NOT_READY, orders-1 is not ready",
-			"NO_PORT, All 12 members are well" })
+			"NO_PORT, All 12 members are healthy" })
 	void theHeadlineSaysWhyAMemberGetsNoCalls(String availability, String headline) {
 		assertThat(evaluate("""
 				allAlive();
@@ -127,7 +127,7 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "JOINED, 0, 0, well this node false", "JOINED, 1, 0, probes late or unanswered true",
+	@CsvSource({ "JOINED, 0, 0, healthy this node false", "JOINED, 1, 0, probes late or unanswered true",
 			"JOINED, 5, 3, probes late or unanswered true", "JOINED, 0, 4, 4 warnings on this node true",
 			"BROKEN, 0, 0, broken this node true" })
 	void theFigureOfThisNodeSaysOnlyWhatIsKnown(String phase, int localHealth, int warnings, String figure) {
@@ -139,9 +139,9 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SUCCEEDED, 0, All 12 members are well|Archive.run",
-			"INTERRUPTED, 0, All 12 members are well|Archive.run",
-			"RUNNING, 300000, All 12 members are well|Archive.run",
+	@CsvSource({ "SUCCEEDED, 0, All 12 members are healthy|Archive.run",
+			"INTERRUPTED, 0, All 12 members are healthy|Archive.run",
+			"RUNNING, 300000, All 12 members are healthy|Archive.run",
 			"RUNNING, 300001, 1 job is overdue|Nightly.run|overdue by 5 min",
 			"FAILED, 0, 1 job failed|Nightly.run|failed 9 min ago",
 			"ABANDONED, 0, 1 job failed|Nightly.run|abandoned 9 min ago" })

@@ -31,8 +31,8 @@ public final class StatusLine {
 
 	/**
 	 * Creates the line without writing it.
-	 * @param out the connection to write to
-	 * @param visible whether the connection is a terminal; if not, nothing is written
+	 * @param out the stream to write to
+	 * @param visible whether the stream is a terminal; if not, nothing is written
 	 * @param clockNanos the real time
 	 */
 	public StatusLine(PrintStream out, boolean visible, LongSupplier clockNanos) {

@@ -181,7 +181,7 @@ function* withoutCalls(members) {
 
 function allIsWell({ members, heard }) {
 	const size = members.filter((member) => member.state === 'ALIVE').length;
-	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members are well` : 'This node is the only member',
+	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members are healthy` : 'This node is the only member',
 		text: heard.size ? 'Nobody is suspected, and all see the same members.' : '' };
 }
 
@@ -244,8 +244,8 @@ export function figures({ node, status, members, zones, spread }) {
 function ownFigure({ phase }, { localHealth, warnings }) {
 	const [value, text] = phase !== 'JOINED' ? [phase.toLowerCase(), 'this node']
 		: localHealth ? ['probes late', 'or unanswered']
-			: warnings.length ? [count(warnings.length, 'warning'), 'on this node'] : ['well', 'this node'];
-	return { value, text, isBad: value !== 'well' };
+			: warnings.length ? [count(warnings.length, 'warning'), 'on this node'] : ['healthy', 'this node'];
+	return { value, text, isBad: value !== 'healthy' };
 }
 
 /** Returns the services, and how many members run each of their versions, the newest first. */
