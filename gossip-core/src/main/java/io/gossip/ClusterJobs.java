@@ -84,7 +84,8 @@ public interface ClusterJobs {
 	 * received the request. The run begins when no other run of the job is going on, and
 	 * serves all requests that have waited for it. It receives the current time, does not
 	 * move the schedule and is never repeated. A waiting request is lost if the owner
-	 * crashes or hands the job over.
+	 * crashes or hands the job over. Do not call this during startup, when a job may not
+	 * be declared or have an owner yet.
 	 * @param name a job that this instance declares
 	 * @return the owner, which may be this node, or during a handover its successor
 	 * @throws IllegalArgumentException if this instance does not declare the job

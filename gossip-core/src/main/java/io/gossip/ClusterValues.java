@@ -19,10 +19,15 @@ import java.util.function.Consumer;
  * <p>
  * Only a node that has joined can write. To set a value at startup, do it when the
  * {@linkplain NodeEvent.PhaseChanged phase changes} to {@link NodePhase#JOINED}.
+ *
+ * <p>
+ * With Spring Boot, a read, {@link #put} or {@link #remove} starts the node if necessary,
+ * and blocks until its first attempt to join is over. The {@code Async} methods do not
+ * start it, so their stages fail until it has joined.
  */
 public interface ClusterValues {
 
-	/** Returns a value from this node's replica, without blocking. */
+	/** Returns a value from this node's replica, without asking other members. */
 	Optional<String> get(String key);
 
 	/** Returns a copy of all values in this node's replica. */

@@ -13,18 +13,28 @@ import java.util.function.Consumer;
  * The node's lifecycle is managed separately, by {@code io.gossip.node.GossipNode} or by
  * Spring Boot. Listeners, topics, gauges and watches can be registered before the node
  * starts.
+ *
+ * <p>
+ * Spring Boot starts the node after the web server. If a bean calls
+ * {@link #localMember()} or {@link #view()} before that, or uses {@link ClusterValues},
+ * the call starts the node early, waits for its first attempt to join, and throws if the
+ * start fails. The other methods start nothing.
  */
 public interface GossipCluster {
 
 	/**
-	 * Returns this node as the other members see it.
-	 * @throws IllegalStateException if the node has never been started
+	 * Returns this node as the other members see it. Once the node has an address, this
+	 * method does not wait for the join, so a seed provider may call it. After an early
+	 * start, the metadata still lacks the port of the web server and the labels of
+	 * contributors.
+	 * @throws IllegalStateException if the node has never been started, except that the
+	 * Spring bean starts it instead
 	 */
 	Member localMember();
 
 	/**
 	 * Returns the current view, which includes this node. It is empty before the first
-	 * start, and a stopped node keeps its last view.
+	 * start, unless this call starts the node, and a stopped node keeps its last view.
 	 */
 	ClusterView view();
 

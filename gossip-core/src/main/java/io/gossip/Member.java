@@ -96,14 +96,14 @@ public interface Member {
 	 * Returns the URI of the member's web server, such as {@code http://10.0.0.7:8080}.
 	 * Without a web server, it has the port of the member's gRPC or RSocket server.
 	 * {@link ClusterView#instancesOf(String)} returns only members that have one.
-	 * @throws IllegalStateException if the member publishes no port, or an invalid host
-	 * or port
+	 * @throws IllegalStateException if the member publishes no port, as before its server
+	 * has started, or an invalid host or port
 	 */
 	default URI uri() {
 		String port = ServiceMetadata.portOf(metadata());
 		Optional<String> problem = (port != null)
 				? HttpAddresses.findProblem(metadata().get(ServiceMetadata.HTTP_HOST), port)
-				: Optional.of("it publishes no port");
+				: Optional.of("it publishes no port. Wait until its server has started, or set gossip.discovery.port");
 		if (problem.isPresent()) {
 			throw new IllegalStateException(this + " cannot be called: " + problem.get());
 		}

@@ -87,7 +87,10 @@ public final class GossipNode implements AutoCloseable {
 		return new GossipNode(runtime, false);
 	}
 
-	/** Returns the API for applications. The same object is returned across restarts. */
+	/**
+	 * Returns the API for applications. The same object is returned across restarts.
+	 * Unlike the Spring bean of that type, it never starts the node.
+	 */
 	public GossipCluster cluster() {
 		return this.runtime.cluster();
 	}
@@ -142,10 +145,11 @@ public final class GossipNode implements AutoCloseable {
 	/**
 	 * Waits until the node has joined, after which it knows the members and values. This
 	 * refers to the current start, or to the first one if the node has never been
-	 * started. If no seed answers, the node forms a cluster of its own after
-	 * {@link Settings#JOIN_TIMEOUT}, unless {@link Settings#JOIN_REQUIRED} or a
-	 * {@link Settings#QUORUM} prevents that. To be notified without blocking, subscribe
-	 * to {@link NodeEvent.PhaseChanged}.
+	 * started. It does not start the node, so a Spring bean that is being created must
+	 * first read the view of the {@link GossipCluster} bean. If no seed answers, the node
+	 * forms a cluster of its own after {@link Settings#JOIN_TIMEOUT}, unless
+	 * {@link Settings#JOIN_REQUIRED} or a {@link Settings#QUORUM} prevents that. To be
+	 * notified without blocking, subscribe to {@link NodeEvent.PhaseChanged}.
 	 * @return whether it joined within the timeout
 	 * @throws GossipException.NameConflict if another live process has this node's name
 	 * @throws GossipException.NotTrusted if a seed uses a different key or rejects the

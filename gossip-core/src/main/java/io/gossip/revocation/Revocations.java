@@ -50,7 +50,9 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The node reads the list from the store at every {@link Settings#REVOCATION_INTERVAL},
  * when the store reports a change, and when another member hints that it has changed the
- * list. All methods are thread-safe.
+ * list. <b>The list is empty and unconfirmed until {@link #start()}</b>, so a Spring bean
+ * that needs it in its constructor must call that method first. All methods are
+ * thread-safe.
  */
 public final class Revocations implements AutoCloseable {
 
@@ -183,8 +185,9 @@ public final class Revocations implements AutoCloseable {
 		CompletableFuture<Void> first = this.firstRead;
 		if (this.reading == Thread.currentThread()) {
 			first.completeExceptionally(new IllegalStateException("The revocation store needs the running cluster,"
-					+ " but the node must read the revocations before it starts. Do not use cluster values or"
-					+ " service discovery in the store"));
+					+ " but the node must read the revocations before it starts. Do not use localMember(), view(),"
+					+ " cluster values or service discovery in the store. If the member's name is a tag of its meters,"
+					+ " set gossip.node.name, and use that property for the tag"));
 		}
 		try {
 			this.services.await(first, this.firstReadTimeout);
@@ -287,7 +290,8 @@ public final class Revocations implements AutoCloseable {
 
 	private void write(UnaryOperator<RevocationList> change) {
 		if (this.schedule == null) {
-			throw new IllegalStateException("Revocations cannot be changed before they are started or after they stop");
+			throw new IllegalStateException("Revocations cannot be changed before they are started or after they stop."
+					+ " Call start() first, or with Spring Boot make the change in an ApplicationRunner");
 		}
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		this.reader.execute(() -> attempt(change, 1, result));

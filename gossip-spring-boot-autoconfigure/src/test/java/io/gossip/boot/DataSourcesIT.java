@@ -4,14 +4,17 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
+import io.gossip.GossipCluster;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.metrics.GossipMetricsAutoConfiguration;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
 import io.gossip.boot.revocation.jdbc.GossipJdbcRevocationAutoConfiguration;
 import io.gossip.boot.seeds.GossipJdbcSeedsAutoConfiguration;
@@ -19,16 +22,27 @@ import io.gossip.config.SeedProvider;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.testing.TestKeys;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.SimpleMetricsExportAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -81,6 +95,54 @@ class DataSourcesIT {
 		}
 	}
 
+	@Test
+	void aCommonTagFromTheLocalMemberNamesItsRemedyIfTheRevocationsUseAMeteredPool() {
+		ApplicationContextRunner tagged = withMeters().withPropertyValues("gossip.jdbc-seeds.enabled=false")
+			.withBean(TagFromMember.class);
+		for (ApplicationContextRunner order : List.of(tagged.withBean(MeteredPool.class),
+				tagged.withBean(MeterUser.class).withBean(MeteredPool.class))) {
+			order.run((context) -> assertThat(reportOf(context.getStartupFailure())).contains("localMember()",
+					"set gossip.node.name, and use that property for the tag"));
+		}
+	}
+
+	@Test
+	void aCommonTagFromThePropertyWorksWithAMeteredPool() {
+		withMeters().withBean(MeteredPool.class)
+			.withPropertyValues("management.metrics.tags.member=${gossip.node.name}")
+			.run((context) -> {
+				assertThatBothTablesWork(context);
+				assertThat(context.getBean(MeterRegistry.class)
+					.find("hikaricp.connections")
+					.tag("member", "orders")
+					.gauge()).isNotNull();
+			});
+	}
+
+	private ApplicationContextRunner withMeters() {
+		return this.runner.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class,
+				SimpleMetricsExportAutoConfiguration.class, GossipMetricsAutoConfiguration.class));
+	}
+
+	/**
+	 * Returns what Spring Boot prints about a failed start. If a failure analyzer takes
+	 * an exception, the messages of all others are not shown.
+	 */
+	private static String reportOf(Throwable failure) {
+		return SpringFactoriesLoader.forDefaultResourceLocation()
+			.load(FailureAnalyzer.class,
+					SpringFactoriesLoader.ArgumentResolver.of(BeanFactory.class, new DefaultListableBeanFactory())
+						.and(Environment.class, new StandardEnvironment()),
+					(type, name, ex) -> {
+					})
+			.stream()
+			.map((analyzer) -> analyzer.analyze(failure))
+			.filter(Objects::nonNull)
+			.map((analysis) -> analysis.getDescription() + analysis.getAction())
+			.findFirst()
+			.orElseGet(() -> Throwables.getStackTrace(failure));
+	}
+
 	@Tag("slow")
 	@Test
 	void theWarningsQuoteTheRootCauseEvenIfThePoolGivesUpAfterTheJoinTimeout(CapturedOutput output) {
@@ -104,6 +166,27 @@ class DataSourcesIT {
 								.anyMatch((line) -> line.contains(subject) && line.contains("wrong password")));
 				}
 			});
+	}
+
+	record TagFromMember(GossipCluster cluster) implements MeterRegistryCustomizer<MeterRegistry> {
+
+		@Override
+		public void customize(MeterRegistry registry) {
+			registry.config().commonTags("member", this.cluster.localMember().name());
+		}
+
+	}
+
+	record MeterUser(MeterRegistry registry) {
+	}
+
+	static class MeteredPool extends HikariDataSource {
+
+		MeteredPool(MeterRegistry registry) {
+			setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID());
+			setMetricRegistry(registry);
+		}
+
 	}
 
 	static class SeparatePool {

@@ -1,5 +1,6 @@
 package io.gossip.boot;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -7,10 +8,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
+import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.MessagesMissed;
@@ -20,6 +23,9 @@ import io.gossip.ServiceMetadata;
 import io.gossip.Topic;
 import io.gossip.TopicMessage;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.SeedProvider;
+import io.gossip.testing.TestKeys;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -29,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.openfeign.EnableFeignClients;
@@ -44,6 +51,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Real applications whose beans need the cluster while they are being created. */
 class EarlyStartIT {
@@ -99,6 +108,64 @@ class EarlyStartIT {
 		})) {
 			assertThat(TestNode.cluster(orders).localMember().metadata()).containsEntry("color", "blue");
 		}
+	}
+
+	@Test
+	void theNameOfTheLocalMemberCanBeACommonTagOfAllMeters() {
+		try (ConfigurableApplicationContext orders = TestNode.web(Tagged.class, TestNode.seed(this.quotes),
+				TestNode.ALL_AUTO_CONFIGURATIONS)) {
+			Member self = TestNode.cluster(orders).localMember();
+			assertThat(orders.getBean(MeterRegistry.class)
+				.get("gossip.members")
+				.tags("member", self.name(), "state", "alive")
+				.gauge()
+				.value()).isEqualTo(2);
+			assertThat(self.uri().getPort()).hasToString(orders.getEnvironment().getProperty("local.server.port"));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aSeedProviderReadsItsOwnAddressWithoutWaitingForTheJoin(boolean startsEarly) {
+		List<NodePhase> phases = new CopyOnWriteArrayList<>();
+		TestNode.application(Object.class)
+			.web(WebApplicationType.NONE)
+			.initializers((GenericApplicationContext context) -> {
+				context.registerBean(SeedProvider.class, () -> () -> {
+					Member self = context.getBean(GossipCluster.class).localMember();
+					phases.add(TestNode.node(context).phase());
+					return List.of(self.address().toString());
+				});
+				if (startsEarly) {
+					context.registerBean(Member.class, () -> context.getBean(GossipCluster.class).localMember());
+				}
+			})
+			.run("--gossip.security.key=" + TestKeys.KEY, "--gossip.join.required=true")
+			.close();
+		assertThat(phases).startsWith(NodePhase.JOINING);
+	}
+
+	@Test
+	void theLocalMemberDoesNotRestartANodeThatHasFailedToJoin() {
+		TestNode.node(this.quotes).halt();
+		assertThatException().isThrownBy(() -> start((context) -> {
+			GossipCluster own = context.getBean(GossipCluster.class);
+			assertThatExceptionOfType(GossipJoinFailedException.class).isThrownBy(own::localMember);
+			throw new IllegalStateException("planted by " + own.localMember().name());
+		}, "--gossip.join.required=true", "--gossip.join.timeout=100ms")).withStackTraceContaining("planted by orders");
+	}
+
+	@Test
+	void aJobThatIsNotDeclaredOrHasNoOwnerYetCannotBeRequested() {
+		start((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			assertThatIllegalArgumentException().isThrownBy(() -> jobs.runNow("report"))
+				.withMessageContaining("@ClusterScheduled");
+			jobs.scheduleAtFixedRate("report", Duration.ofHours(1), Objects::requireNonNull);
+			context.getBean(GossipCluster.class).view();
+			assertThatException().isThrownBy(() -> jobs.runNow("report"))
+				.withMessageContaining("not during its startup");
+		}).close();
 	}
 
 	@Test
@@ -197,6 +264,17 @@ class EarlyStartIT {
 		@Bean
 		Topic<String> news(GossipCluster cluster) {
 			return cluster.topic("news", Codec.string());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Tagged {
+
+		@Bean
+		MeterRegistryCustomizer<MeterRegistry> memberTag(GossipCluster cluster) {
+			return (registry) -> registry.config().commonTags("member", cluster.localMember().name());
 		}
 
 	}

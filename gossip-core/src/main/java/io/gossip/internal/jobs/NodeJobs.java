@@ -146,8 +146,9 @@ public final class NodeJobs implements ClusterJobs {
 
 	private NodeCalls.Call<Member> request(String name) {
 		if (!names().contains(name)) {
-			throw new IllegalArgumentException(
-					"This instance declares no job named '" + Names.clean(name) + "'. Its enabled jobs are " + names());
+			throw new IllegalArgumentException("This instance declares no job named '" + Names.clean(name)
+					+ "'. Its enabled jobs are " + names()
+					+ ". Check the name, or ask later if Spring has yet to declare the @ClusterScheduled methods");
 		}
 		return this.requests.apply(name);
 	}

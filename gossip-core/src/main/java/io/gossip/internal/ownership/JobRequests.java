@@ -21,6 +21,8 @@ final class JobRequests {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
+	private static final String REMEDY = ". Ask while the application is in service, and not during its startup";
+
 	private final RunningWork work;
 
 	private final Topic<String> topic;
@@ -37,7 +39,8 @@ final class JobRequests {
 	void send(Key job, CompletableFuture<Member> received) {
 		Assignment assignment = this.work.assignment();
 		if (assignment == null) {
-			throw new IllegalStateException("Cannot run " + job + ", because the node has not joined, or has left");
+			throw new IllegalStateException(
+					"Cannot run " + job + ", because the node has not joined, or has left" + REMEDY);
 		}
 		Member owner = assignment.ownerOf(job);
 		if (assignment.isAssigned(job)) {
@@ -45,9 +48,10 @@ final class JobRequests {
 			received.complete(assignment.self());
 		}
 		else if (owner == null) {
-			throw new GossipException(
-					"Cannot run " + job + ", which has no owner. This instance cannot own it, because " + Objects
-						.requireNonNullElse(assignment.state().ineligibleReason(), "its initial delay has not passed"));
+			throw new GossipException("Cannot run " + job
+					+ ", which has no owner. This instance cannot own it, because " + Objects.requireNonNullElse(
+							assignment.state().ineligibleReason(), "its initial delay has not passed")
+					+ REMEDY);
 		}
 		else {
 			var unused = this.topic.sendAsync(owner, job.name())

@@ -352,7 +352,8 @@ public final class NodeRuntime {
 	NodeRun startedRun() {
 		NodeRun current = this.run;
 		if (current == null) {
-			throw new IllegalStateException("The node has no address yet, because it has never been started");
+			throw new IllegalStateException(
+					"The node has no address yet, because it has never been started. " + SendErrors.START_FIRST);
 		}
 		return current;
 	}

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** The exceptions with which a node rejects or loses a message or a write. */
 public final class SendErrors {
 
+	/** Waiting would not help a bean's constructor, because it holds up the start. */
+	static final String START_FIRST = "Make this call once the node has joined: with Spring Boot, in an"
+			+ " ApplicationRunner rather than while a bean is being created";
+
 	private SendErrors() {
 	}
 
@@ -43,7 +47,7 @@ public final class SendErrors {
 		return new IllegalStateException("Cannot " + action + ": " + switch (phase) {
 			case JOINING -> "the node has not joined the cluster yet. Wait with GossipNode.awaitJoined";
 			// A node that is being halted rejects requests before its phase changes.
-			case STOPPED, JOINED -> "the node is not running. Wait until its phase changes to JOINED";
+			case STOPPED, JOINED -> "the node is not running. " + START_FIRST;
 			case LEAVING, LEFT -> "the node has left the cluster";
 			default -> "the node is in phase " + phase;
 		});

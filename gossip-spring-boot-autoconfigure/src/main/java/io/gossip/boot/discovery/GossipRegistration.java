@@ -22,7 +22,8 @@ import org.springframework.core.env.Environment;
 /**
  * Describes this node to Spring Cloud as an instance of its service. While the node does
  * not run, the service name comes from the settings. The port does too if they contain
- * one, and otherwise comes from the web server.
+ * one, and otherwise comes from the web server. Unless they are configured, the host is
+ * then {@code localhost}, and the instance id is the service name.
  */
 class GossipRegistration implements Registration {
 
