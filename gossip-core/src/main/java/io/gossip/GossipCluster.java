@@ -16,17 +16,17 @@ import java.util.function.Consumer;
  *
  * <p>
  * Spring Boot starts the node after the web server. If a bean calls
- * {@link #localMember()} or {@link #view()} before that, or uses {@link ClusterValues},
- * the call starts the node early, waits for its first attempt to join, and throws if the
- * start fails. The other methods start nothing.
+ * {@link #localMember()} or {@link #view()} before that, or reads or writes
+ * {@link ClusterValues} synchronously, the call starts the node early, waits for its
+ * first attempt to join, and throws if the start fails. The other methods start nothing.
  */
 public interface GossipCluster {
 
 	/**
 	 * Returns this node as the other members see it. Once the node has an address, this
-	 * method does not wait for the join, so a seed provider may call it. After an early
-	 * start, the metadata still lacks the port of the web server and the labels of
-	 * contributors.
+	 * method does not wait for the join, so a seed provider may call it, in Spring
+	 * through an {@code ObjectProvider}. After an early start, the metadata still lacks
+	 * the port of the web server and the labels of contributors.
 	 * @throws IllegalStateException if the node has never been started, except that the
 	 * Spring bean starts it instead
 	 */

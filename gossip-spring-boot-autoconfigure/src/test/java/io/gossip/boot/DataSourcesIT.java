@@ -3,6 +3,7 @@ package io.gossip.boot;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -45,6 +46,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 /** How the tables of seeds and revocations reach the database. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -117,6 +119,20 @@ class DataSourcesIT {
 					.tag("member", "orders")
 					.gauge()).isNotNull();
 			});
+	}
+
+	@Test
+	void bothScriptsCanBeCopiedIntoOneMigration() throws Exception {
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl(this.url);
+		try (Connection connection = pool.getConnection(); Statement migration = connection.createStatement()) {
+			migration.execute(contentOf(getClass().getResource("seeds/schema.sql"))
+					+ contentOf(getClass().getResource("revocation/jdbc/schema.sql")));
+		}
+		this.runner.withBean(HikariDataSource.class, () -> pool)
+			.withPropertyValues("gossip.jdbc-seeds.initialize-schema=false",
+					"gossip.revocation.jdbc.initialize-schema=false")
+			.run(DataSourcesIT::assertThatBothTablesWork);
 	}
 
 	private ApplicationContextRunner withMeters() {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class SendErrors {
 
 	/** Waiting would not help a bean's constructor, because it holds up the start. */
-	static final String START_FIRST = "Make this call once the node has joined: with Spring Boot, in an"
-			+ " ApplicationRunner rather than while a bean is being created";
+	static final String START_FIRST = "Make this call while the node runs: with Spring Boot, in an"
+			+ " ApplicationRunner rather than in a constructor";
 
 	private SendErrors() {
 	}

@@ -135,10 +135,10 @@ final class JdbcSeeds implements SeedProvider {
 		}
 		node().services()
 			.warn(WARNING,
-					"The table gossip_seeds does not exist, so instances cannot find each other. Set"
-							+ " gossip.jdbc-seeds.initialize-schema=true, or create it with the script"
-							+ " classpath:io/gossip/boot/seeds/schema.sql.");
-		return "the table gossip_seeds does not exist (see gossip.jdbc-seeds.initialize-schema)";
+					"The table gossip_seeds does not exist, so instances cannot find each other. Create it with the"
+							+ " script classpath:io/gossip/boot/seeds/schema.sql or, unless you use Flyway, set"
+							+ " gossip.jdbc-seeds.initialize-schema=true.");
+		return "the table gossip_seeds does not exist";
 	}
 
 	private Member self() {

@@ -7,4 +7,4 @@ CREATE TABLE IF NOT EXISTS gossip_seeds (
 	-- The process that wrote the row last, which reveals two that advertise one address.
 	start_id INTEGER DEFAULT 0 NOT NULL,
 	PRIMARY KEY (cluster_name, address)
-)
+);

@@ -141,7 +141,8 @@ abstract class JdbcSeedsContract {
 		ConfigurableApplicationContext context = start("--gossip.jdbc-seeds.initialize-schema=false");
 		assertThat(TestNode.status(context).warnings()).singleElement()
 			.asString()
-			.contains("gossip_seeds does not exist", "gossip.jdbc-seeds.initialize-schema=true");
+			.contains("gossip_seeds does not exist",
+					"unless you use Flyway, set gossip.jdbc-seeds.initialize-schema=true");
 		assertThat(TestNode.node(context).phase()).isEqualTo(NodePhase.JOINING);
 
 		withTable(SeedTable::read);

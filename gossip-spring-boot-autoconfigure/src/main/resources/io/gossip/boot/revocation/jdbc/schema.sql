@@ -3,4 +3,4 @@ CREATE TABLE IF NOT EXISTS gossip_revocations (
 	cluster_name VARCHAR(128) NOT NULL PRIMARY KEY,
 	version BIGINT NOT NULL,
 	decisions TEXT NOT NULL
-)
+);
