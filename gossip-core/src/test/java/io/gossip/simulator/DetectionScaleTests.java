@@ -95,38 +95,31 @@ class DetectionScaleTests {
 
 	/**
 	 * The grid of experiments in the Lifeguard paper (section V), with one repetition for
-	 * each cell. The protections that cannot be switched off may already prevent every
-	 * false failure: the guard against pauses of the node itself, and the direct ping of
-	 * a suspected member before it is declared failed.
+	 * each cell. It does not show the effect of Lifeguard, because the protections that
+	 * cannot be switched off already prevent every false failure: the guard against
+	 * pauses of the node itself, and the direct ping of a suspected member before it is
+	 * declared failed.
 	 */
 	@ParameterizedTest
 	@MethodSource("seeds")
-	void lifeguardPreventsMostFalseFailures(int seed) throws IOException {
-		String without = " --set advanced.failure-detection.max-local-health=0"
-				+ " --set advanced.failure-detection.max-suspicion-factor=1"
-				+ " --set advanced.failure-detection.suspicion-confirmations=0";
-		double[] with = grid(" --seed " + seed);
-		double[] plain = grid(without + " --seed " + seed);
-		ScaleRuns.print(("| `anomalies`, the grid | %d | deaths of healthy: **%.0f**, without Lifeguard %.0f"
-				+ "<br>by healthy: **%.0f**, without %.0f |")
-			.formatted(seed, with[0], plain[0], with[1], plain[1]));
-		assertThat(with[0]).isLessThanOrEqualTo(0.015 * plain[0]);
-		assertThat(with[1]).isLessThanOrEqualTo(0.019 * plain[1]);
+	void blockedMembersMakeNoHealthyMemberFail(int seed) throws IOException {
+		double deaths = grid(seed);
+		ScaleRuns.print("| `anomalies`, the grid | %d | deaths of healthy: **%.0f** |".formatted(seed, deaths));
+		assertThat(deaths).isZero();
 	}
 
-	private static double[] grid(String settings) {
-		double[] sums = new double[2];
+	private static double grid(int seed) {
+		double deaths = 0;
 		for (int members : new int[] { 1, 4, 8, 16, 32 }) {
 			for (int blocked : new int[] { 128, 512, 2048, 8192, 32768 }) {
 				for (int interval : new int[] { 1, 4, 16, 64, 256, 1024, 4096, 16384 }) {
 					String json = Reports.simulate("anomalies --duration 2m --anomalies " + members + " --blocked "
-							+ blocked + "ms --interval " + interval + "ms" + settings);
-					sums[0] += Reports.figure(json, "deathsOfHealthy");
-					sums[1] += Reports.figure(json, "deathsOfHealthyByHealthy");
+							+ blocked + "ms --interval " + interval + "ms --seed " + seed);
+					deaths += Reports.figure(json, "deathsOfHealthy");
 				}
 			}
 		}
-		return sums;
+		return deaths;
 	}
 
 	/**
