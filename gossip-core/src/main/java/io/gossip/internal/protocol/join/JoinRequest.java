@@ -30,4 +30,12 @@ public record JoinRequest(Address from, long joiner, int startId, int sequence, 
 		return earlier.joiner == this.joiner && (!this.share.isPart() || this.share.equals(earlier.share));
 	}
 
+	/**
+	 * Returns whether the joiner asks a seed node for the whole table. It has then failed
+	 * to get shares from other members, so referring it to them is unlikely to help.
+	 */
+	boolean isLastResort() {
+		return !this.isReferred && this.share.equals(SnapshotShare.WHOLE);
+	}
+
 }

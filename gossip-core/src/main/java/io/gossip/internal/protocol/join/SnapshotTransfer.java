@@ -57,7 +57,7 @@ final class SnapshotTransfer {
 
 	/**
 	 * Makes this a paced share, which is sent in small frames and at half the rate,
-	 * because it comes on top of a helper's other traffic. Its frames have deadlines in
+	 * because it comes on top of a node's other traffic. Its frames have deadlines in
 	 * place of a minimum rate, since its size is only an estimate.
 	 */
 	void pace(long nowNanos, int members) {

@@ -1,14 +1,17 @@
 package io.gossip.internal.protocol.engine;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.junit.jupiter.api.Test;
@@ -142,6 +145,77 @@ class SnapshotTests {
 		assertThat(this.harness.runUntil(() -> joiner.engine.viewHash() == seed.engine.viewHash(),
 				2 * EngineHarness.SECOND))
 			.isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "60, 1000, true", "300, 120, false", "200, 4000, true" })
+	void aFreshSeedSplitsItsTableUnlessTheClusterIsSmallOrTheFallbackIsCostly(int members, int metadataBytes,
+			boolean isWhole) {
+		Node seed = seedAtRest(members, metadataBytes);
+		TestPeer joiner = ask(seed, "joiner", SnapshotShare.ANY);
+		this.harness.run(2 * EngineHarness.SECOND);
+		assertThat(snapshotBytes(joiner)).isPositive()
+			.matches((bytes) -> isWhole ? bytes > members * metadataBytes : bytes < 16 * 1024);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1000, 350, false", "2500, 350, true", "1000, 1000, false" })
+	void aSeedPacesOnlyALargeTableOfSmallRecordsAndRefusesNoJoinerForIt(int members, int metadataBytes,
+			boolean isPaced) {
+		Node seed = seedAtRest(members, metadataBytes);
+		ask(seed, "earlier", SnapshotShare.ANY);
+		this.harness.run(EngineHarness.SECOND);
+		TestPeer first = ask(seed, "first", SnapshotShare.ANY);
+		this.harness.run(10 * EngineHarness.MILLI);
+		List<TestPeer> further = List.of(ask(seed, "second", SnapshotShare.ANY), ask(seed, "third", SnapshotShare.ANY));
+		this.harness.run(10 * EngineHarness.MILLI);
+		assertThat(further).allMatch(SnapshotTests::isServed);
+		assertThat(isServed(first)).isEqualTo(!isPaced);
+		this.harness.run(1500 * EngineHarness.MILLI);
+		assertThat(isServed(first)).isTrue();
+	}
+
+	@Test
+	void joinersThatFallBackToTheWholeTableMayWaitForThreeSeconds() {
+		Node seed = seedAtRest(100, 1000);
+		List<TestPeer> joiners = IntStream.range(0, 20)
+			.mapToObj((i) -> ask(seed, "joiner" + i, SnapshotShare.WHOLE))
+			.toList();
+		this.harness.run(3100 * EngineHarness.MILLI);
+		assertThat(joiners.subList(0, 10)).allMatch(SnapshotTests::isServed);
+		assertThat(joiners.get(19).inbox).anyMatch((packet) -> packet.tells("busy"));
+	}
+
+	/** Returns a seed node that has served nobody, in a cluster that formed long ago. */
+	private Node seedAtRest(int members, int metadataBytes) {
+		Node seed = this.harness.node("seed", (config) -> config.set(Settings.PROBE_INTERVAL, Duration.ofSeconds(30)));
+		seed.join();
+		for (int i = 0; i < members; i++) {
+			TestPeer peer = this.harness.peer("p" + i);
+			peer.metadata.put("k", "v".repeat(metadataBytes));
+			peer.tellByConnection(seed, (packet) -> peer.record(packet, 60_000));
+		}
+		return seed;
+	}
+
+	private TestPeer ask(Node seed, String name, SnapshotShare share) {
+		TestPeer joiner = this.harness.peer(name);
+		joiner.tellByConnection(seed, (packet) -> {
+			packet.join(5, false, 1, share);
+			joiner.record(packet);
+		});
+		return joiner;
+	}
+
+	private static boolean isServed(TestPeer joiner) {
+		return joiner.inbox.stream().anyMatch((packet) -> packet.tells("snapshot 5 true"));
+	}
+
+	private static int snapshotBytes(TestPeer joiner) {
+		return joiner.inbox.stream()
+			.filter((packet) -> packet.tells("snapshot"))
+			.mapToInt((packet) -> packet.bytes().length)
+			.sum();
 	}
 
 	private Node seedThatIsSoonBusy() {

@@ -1,0 +1,124 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Several members of one of three zones restart at once, and join through one seed node.
+ * Each case prints its time and the peak of the seed node.
+ */
+@Tag("slow")
+class SimultaneousJoinsTests {
+
+	/** Three quarters of the default join timeout. */
+	private static final Duration LIMIT = Duration.ofSeconds(15);
+
+	private SimulatedCluster world;
+
+	@ParameterizedTest
+	@CsvSource({ "ONLY_THE_SEED_NODE, 4", "ZONE_CUT_OFF, 10", "FULL_STORE, 10", "LOWEST_LIMIT, 10" })
+	void joinersHaveTheValuesAfterTheirFirstAttemptAndJoinInTime(Obstacle obstacle, int joiners) {
+		for (boolean hasServed : List.of(false, true)) {
+			start(300, 120, obstacle);
+			if (hasServed) {
+				this.world.node(1).restartElsewhere();
+				this.world.run(Duration.ofSeconds(4));
+			}
+			assertThat(rejoin(joiners, obstacle)).as("joiners without the values").isZero();
+		}
+	}
+
+	/**
+	 * The first case needs helpers that sample their table, and the second a seed node
+	 * that does not.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "NONE, 10", "ONLY_THE_SEED_NODE, 5" })
+	void largeRecordsDoNotDelayJoinsThroughAFreshSeedNodeUntilTheTimeout(Obstacle obstacle, int joiners) {
+		start(200, 4000, obstacle);
+		rejoin(joiners, obstacle);
+	}
+
+	@Test
+	void aFifthOfTheClusterRestartsAndJoinsInTime() {
+		start(300, 120, Obstacle.NONE);
+		rejoin(60, Obstacle.NONE);
+	}
+
+	private void start(int nodes, int metadataBytes, Obstacle obstacle) {
+		GossipConfig.Builder config = GossipConfig.builder().metadata("k", "v".repeat(metadataBytes));
+		if (obstacle == Obstacle.LOWEST_LIMIT) {
+			config.set(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC, 64 * 1024);
+		}
+		this.world = SimulatedCluster.builder()
+			.nodes(nodes)
+			.seedNodes(1)
+			.zones(3)
+			.recordsEvents(false)
+			.betweenZones(LinkSettings.ofLatency(Duration.ofMillis(40)))
+			.config(config.build())
+			.build();
+		this.world.startConverged();
+		for (int i = 0; i < ((obstacle == Obstacle.FULL_STORE) ? 135 : 1); i++) {
+			this.world.node(0).cluster().values().put("k" + i, "v".repeat(430));
+		}
+		this.world.run(Duration.ofSeconds(10));
+	}
+
+	/**
+	 * Asserts that all join in time, and returns how many lacked values when their
+	 * application would have stopped waiting.
+	 */
+	private int rejoin(int count, Obstacle obstacle) {
+		Node seed = this.world.node(0);
+		List<Node> joiners = this.world.zone(0).subList(2, 2 + count);
+		if (obstacle == Obstacle.ZONE_CUT_OFF) {
+			this.world.cutZone(0);
+		}
+		else if (obstacle == Obstacle.ONLY_THE_SEED_NODE) {
+			this.world.partitionPairs((one, other) -> one.index() != 0 && other.index() != 0
+					&& (joiners.contains(one) || joiners.contains(other)));
+		}
+		this.world.statistics().reset();
+		Duration start = this.world.now();
+		joiners.forEach(Node::restartElsewhere);
+		List<Node> waiting = new ArrayList<>(joiners);
+		int withoutValues = 0;
+		while (joiners.stream().anyMatch((joiner) -> joiner.phase() != NodePhase.JOINED)) {
+			assertThat(this.world.now().minus(start)).isLessThan(LIMIT);
+			this.world.run(Duration.ofMillis(20));
+			for (Node joiner : joiners) {
+				boolean hasAttempted = joiner.phase() == NodePhase.JOINED || joiner.engine().hasTriedAllSeeds();
+				if (hasAttempted && waiting.remove(joiner)
+						&& joiner.engine().values().all().size() < seed.engine().values().all().size()) {
+					withoutValues++;
+				}
+			}
+		}
+		System.out.println(count + " of " + this.world.nodes().size() + ", " + obstacle + ": joined after "
+				+ this.world.now().minus(start).toMillis() + " ms, at most " + this.world.statistics().bursts().max(0)
+				+ " B in a second from the seed node");
+		return withoutValues;
+	}
+
+	enum Obstacle {
+
+		NONE, ONLY_THE_SEED_NODE, ZONE_CUT_OFF, FULL_STORE, LOWEST_LIMIT
+
+	}
+
+}
