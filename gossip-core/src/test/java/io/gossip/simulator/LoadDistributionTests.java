@@ -28,7 +28,7 @@ class LoadDistributionTests {
 		SimulatedCluster world = atRest(30);
 		for (int i = 0; i < 60; i++) {
 			world.statistics()
-				.onSent(world.node(7), world.node(0).address(), TrafficClass.BULK, false,
+				.onSent(world.node(7), world.node(0).address(), TrafficClass.BULK,
 						1000 + Statistics.DATAGRAM_OVERHEAD_BYTES);
 		}
 		assertThatThrownBy(() -> world.require(Validations.LOAD_IS_FLAT)).isInstanceOf(SimulationFailure.class)

@@ -182,16 +182,12 @@ class RepairScaleTests {
 		String json = Reports.simulate(command + " --seed " + seed);
 		double news = Reports.figure(json, "spread99Millis.max") / 1000;
 		double deaths = Reports.figure(json, "deathsOfHealthy");
-		double bytes = Math.max(Reports.figure(json, "otherBytesInOneSecondMax"),
-				Reports.figure(json, "bytesInOneSecondBesideSnapshotsMax"));
-		double seedBytes = Reports.figure(json, "seedBytesInOneSecondMax");
+		double bytes = Reports.figure(json, "bytesInOneSecondMax");
 		double heal = Reports.figure(json, "healMillis.max") / 1000;
 		row("`" + command + "`", seed,
 				"an update at 99 %% of the reachable after %.2f s (10), one hash %.1f s"
 						+ " after the heal (30), at most %,.0f B/s (50,000); healthy dead %.0f (0)",
 				news, heal, bytes, deaths);
-		row("`" + command + "`, seed nodes with their snapshots", seed, "at most %,.0f B/s (100,000)", seedBytes);
-		assertThat(seedBytes).isLessThanOrEqualTo(2 * MAX_BYTES);
 		assertThat(deaths).isZero();
 		assertThat(news).isLessThanOrEqualTo(10);
 		assertThat(heal).isLessThanOrEqualTo(30);

@@ -54,7 +54,6 @@ final class TextReport {
 		NAMES.put("bytesPerNodePerSecond", "bytes sent a second, over the nodes");
 		NAMES.put("messagesPerNodePerSecond", "packets sent a second, over the nodes");
 		NAMES.put("bytesInOneSecondMax", "most bytes that a node sent in a second");
-		NAMES.put("bytesInOneSecondBesideSnapshotsMax", "the same without snapshots and large records");
 		NAMES.put("seedBytesInOneSecondMax", "most bytes that a seed node sent in a second");
 		NAMES.put("otherBytesInOneSecondMax", "the same for all other nodes");
 		NAMES.put("copiesPerRumorPerNode", "times that a node hears an update");

@@ -15,7 +15,9 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.simulator.cli.scenario.Scenarios;
 import io.gossip.simulator.cli.scenario.SimulateOptions;
+import io.gossip.testing.PinnedSeeds;
 import io.gossip.testing.Sweep;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,6 +173,13 @@ class SimulateTests {
 		assertThat(output()).startsWith("All 4 goals are reached.")
 			.contains("most bytes that a seed node sent in a second")
 			.containsPattern("  wanted +measured\n(  .+ reached\n){4}\\s*$");
+	}
+
+	@Tag("slow")
+	@PinnedSeeds("A regression, in which a seed node sent its whole table")
+	@Test
+	void theSeedNodesOfThreeHundredReachTheGoalForTraffic() {
+		assertThat(run("mission --nodes 300 --seed 1")).as(output()).isZero();
 	}
 
 	@Test

@@ -59,7 +59,6 @@ public final class LoadFigures {
 		report.load("bytesPerNodePerSecond", bytes, seconds, bytesByClass);
 		report.load("messagesPerNodePerSecond", messages, seconds, messagesByClass);
 		report.number("bytesInOneSecondMax", statistics.bursts().max());
-		report.number("bytesInOneSecondBesideSnapshotsMax", statistics.gossipBursts().max());
 		return report;
 	}
 

@@ -61,8 +61,8 @@ final class MissionScenario extends Scenario {
 		simulation.run(duration.minus(before).minus(cutFor));
 		churn.end();
 		run.measureLoad();
-		// The goal covers the seed nodes too, except for their snapshots.
-		int maxBytes = Math.max(run.measureBursts(), simulation.statistics().gossipBursts().max());
+		run.measureBursts();
+		int maxBytes = simulation.statistics().bursts().max();
 		run.rest();
 		measure(run, churn, heal);
 		setGoals(run, churn, heal, cutFor, maxBytes);
@@ -99,9 +99,7 @@ final class MissionScenario extends Scenario {
 				Units.time(heal.each().max()), heal.each().max() <= HEAL_GOAL.toNanos());
 		figures.goal("no member fails because it pauses for " + Durations.words(BackgroundChurn.PAUSE),
 				churn.pausesTooLong() + " of " + churn.pauses(), churn.pausesTooLong() == 0);
-		figures.goal(
-				String.format(Locale.ROOT, "no node exceeds %,d B/s, besides seeds' snapshots",
-						LoadFigures.MAX_BYTES_IN_ONE_SECOND),
+		figures.goal(String.format(Locale.ROOT, "no node exceeds %,d B/s", LoadFigures.MAX_BYTES_IN_ONE_SECOND),
 				String.format(Locale.ROOT, "%,d B", maxBytes), maxBytes <= LoadFigures.MAX_BYTES_IN_ONE_SECOND);
 		long missed = figures.goals().stream().filter((goal) -> !goal.isReached()).count();
 		figures.answer((missed == 0) ? "All " + figures.goals().size() + " goals are reached"

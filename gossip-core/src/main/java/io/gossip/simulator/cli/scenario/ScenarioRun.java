@@ -160,17 +160,15 @@ public final class ScenarioRun {
 
 	/**
 	 * Records the most bytes that a node has sent within a second. The seed nodes get a
-	 * figure of their own, because they have a larger limit for snapshots.
-	 * @return the figure of the other nodes
+	 * figure of their own, because every joiner asks one of them first.
 	 */
-	int measureBursts() {
+	void measureBursts() {
 		BurstMeter bursts = this.simulation.statistics().bursts();
 		int nodes = this.simulation.nodes().size();
 		int seeds = Math.min(this.options.seeds(), nodes);
 		int otherBytes = IntStream.range(seeds, nodes).map(bursts::max).max().orElse(0);
 		figures().number("seedBytesInOneSecondMax", IntStream.range(0, seeds).map(bursts::max).max().orElse(0));
 		figures().number("otherBytesInOneSecondMax", otherBytes);
-		return otherBytes;
 	}
 
 	/**

@@ -65,13 +65,7 @@ public final class Statistics implements Counters.Listener {
 	private final BurstMeter bursts = new BurstMeter();
 
 	/**
-	 * Like {@link #bursts}, but without the frames of joins and anti-entropy, which
-	 * contain snapshots and large records.
-	 */
-	private final BurstMeter gossipBursts = new BurstMeter();
-
-	/**
-	 * Like {@link #gossipBursts}, but second by second, from the start of the simulation.
+	 * Like {@link #bursts}, but second by second, from the start of the simulation.
 	 */
 	private final Traffic traffic;
 
@@ -120,7 +114,6 @@ public final class Statistics implements Counters.Listener {
 		}
 		Arrays.fill(this.bytesBetweenZones, 0);
 		this.bursts.reset();
-		this.gossipBursts.reset();
 		this.events = 0;
 		this.suspicions = 0;
 		this.failures = 0;
@@ -213,16 +206,13 @@ public final class Statistics implements Counters.Listener {
 	 * Counts a packet that enters the network.
 	 * @param bytes its size with the headers of the network
 	 */
-	public void onSent(ObservedNode from, Address to, TrafficClass trafficClass, boolean isFrame, int bytes) {
+	public void onSent(ObservedNode from, Address to, TrafficClass trafficClass, int bytes) {
 		int node = from.index();
 		long nowNanos = this.clock.getAsLong();
 		this.figures.get(node).bytesSent[trafficClass.ordinal()] += bytes;
 		this.figures.get(node).messagesSent[trafficClass.ordinal()]++;
 		this.bursts.add(node, nowNanos, bytes);
-		if (!isFrame || trafficClass != TrafficClass.BULK) {
-			this.gossipBursts.add(node, nowNanos, bytes);
-			this.traffic.add(node, nowNanos, bytes);
-		}
+		this.traffic.add(node, nowNanos, bytes);
 		NetworkNode receiver = this.hosts.resident(this.hosts.host(to));
 		if (receiver != null && receiver.zoneIndex() != from.zoneIndex()) {
 			this.bytesBetweenZones[trafficClass.ordinal()] += bytes;
@@ -375,16 +365,7 @@ public final class Statistics implements Counters.Listener {
 	}
 
 	/**
-	 * Returns the maximum traffic of the nodes within a second, without snapshots and
-	 * large records.
-	 */
-	public BurstMeter gossipBursts() {
-		return this.gossipBursts;
-	}
-
-	/**
-	 * Returns the traffic of each second, without snapshots and large records. A reset
-	 * does not clear it.
+	 * Returns the traffic of each second. A reset does not clear it.
 	 */
 	public Traffic traffic() {
 		return this.traffic;

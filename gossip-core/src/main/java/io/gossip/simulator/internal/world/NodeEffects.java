@@ -48,7 +48,7 @@ final class NodeEffects implements Effects {
 
 	void transmitDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		int overhead = Statistics.DATAGRAM_OVERHEAD_BYTES + this.world.network().encryptionBytes(this.node);
-		this.world.statistics().onSent(this.node, to, trafficClass, false, length + overhead);
+		this.world.statistics().onSent(this.node, to, trafficClass, length + overhead);
 		this.world.sendDatagram(this.node, to, buffer, offset, length);
 	}
 
@@ -65,7 +65,7 @@ final class NodeEffects implements Effects {
 	/** Returns the connection that carries the frame, or null if there can be none. */
 	@Nullable Connection transmitFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		int overhead = Statistics.FRAME_OVERHEAD_BYTES + NetworkEncryption.frameOverheadBytes(this.node);
-		this.world.statistics().onSent(this.node, to, trafficClass, true, length + overhead);
+		this.world.statistics().onSent(this.node, to, trafficClass, length + overhead);
 		return this.world.sendFrame(this.node, to, buffer, offset, length);
 	}
 
