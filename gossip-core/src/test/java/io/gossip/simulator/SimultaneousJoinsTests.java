@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Several members of one of three zones restart at once, and join through one seed node.
  * Each case prints its time and the peak of the seed node.
  */
-@Tag("slow")
 class SimultaneousJoinsTests {
 
 	/** Three quarters of the default join timeout. */
@@ -29,14 +29,14 @@ class SimultaneousJoinsTests {
 
 	private SimulatedCluster world;
 
+	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "ONLY_THE_SEED_NODE, 4", "ZONE_CUT_OFF, 10", "FULL_STORE, 10", "LOWEST_LIMIT, 10" })
 	void joinersHaveTheValuesAfterTheirFirstAttemptAndJoinInTime(Obstacle obstacle, int joiners) {
 		for (boolean hasServed : List.of(false, true)) {
 			start(300, 120, obstacle);
 			if (hasServed) {
-				this.world.node(1).restartElsewhere();
-				this.world.run(Duration.ofSeconds(4));
+				serveOneJoin();
 			}
 			assertThat(rejoin(joiners, obstacle)).as("joiners without the values").isZero();
 		}
@@ -46,6 +46,7 @@ class SimultaneousJoinsTests {
 	 * The first case needs helpers that sample their table, and the second a seed node
 	 * that does not.
 	 */
+	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "NONE, 10", "ONLY_THE_SEED_NODE, 5" })
 	void largeRecordsDoNotDelayJoinsThroughAFreshSeedNodeUntilTheTimeout(Obstacle obstacle, int joiners) {
@@ -53,10 +54,25 @@ class SimultaneousJoinsTests {
 		rejoin(joiners, obstacle);
 	}
 
+	@Tag("slow")
 	@Test
 	void aFifthOfTheClusterRestartsAndJoinsInTime() {
 		start(300, 120, Obstacle.NONE);
 		rejoin(60, Obstacle.NONE);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@EnumSource
+	void aSeedNodeThatPacesLeavesNoJoinerWithoutValuesOrLate(Obstacle obstacle) {
+		start(1400, 350, obstacle);
+		serveOneJoin();
+		assertThat(rejoin(3, obstacle)).as("joiners without the values").isZero();
+	}
+
+	private void serveOneJoin() {
+		this.world.node(1).restartElsewhere();
+		this.world.run(Duration.ofSeconds(4));
 	}
 
 	private void start(int nodes, int metadataBytes, Obstacle obstacle) {

@@ -176,14 +176,17 @@ class SnapshotTests {
 	}
 
 	@Test
-	void joinersThatFallBackToTheWholeTableMayWaitForThreeSeconds() {
-		Node seed = seedAtRest(100, 1000);
-		List<TestPeer> joiners = IntStream.range(0, 20)
+	void joinersThatFallBackToTheWholeTableWaitUpToThreeSecondsAndHoldUpNoOthers() {
+		Node seed = seedAtRest(100, 3000);
+		List<TestPeer> joiners = IntStream.range(0, 6)
 			.mapToObj((i) -> ask(seed, "joiner" + i, SnapshotShare.WHOLE))
 			.toList();
-		this.harness.run(3100 * EngineHarness.MILLI);
-		assertThat(joiners.subList(0, 10)).allMatch(SnapshotTests::isServed);
-		assertThat(joiners.get(19).inbox).anyMatch((packet) -> packet.tells("busy"));
+		TestPeer other = ask(seed, "other", SnapshotShare.ANY);
+		this.harness.run(700 * EngineHarness.MILLI);
+		assertThat(isServed(other)).isTrue();
+		this.harness.run(2400 * EngineHarness.MILLI);
+		assertThat(joiners.subList(0, 4)).allMatch(SnapshotTests::isServed);
+		assertThat(joiners.get(5).inbox).anyMatch((packet) -> packet.tells("busy"));
 	}
 
 	/** Returns a seed node that has served nobody, in a cluster that formed long ago. */
