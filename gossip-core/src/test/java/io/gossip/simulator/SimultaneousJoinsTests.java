@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
@@ -68,6 +69,21 @@ class SimultaneousJoinsTests {
 		start(1400, 350, obstacle);
 		serveOneJoin();
 		assertThat(rejoin(3, obstacle)).as("joiners without the values").isZero();
+	}
+
+	@Tag("scale")
+	@Test
+	void anUpdateSpreadsWhileMostMembersServeShares() {
+		start(1400, 350, Obstacle.NONE);
+		serveOneJoin();
+		this.world.nodes().subList(1375, 1400).forEach(Node::restartElsewhere);
+		this.world.run(Duration.ofMillis(500));
+		Node source = this.world.node(7);
+		source.replaceMetadata(Map.of("new", "label"));
+		this.world.run(Duration.ofSeconds(3));
+		assertThat(this.world.nodes().subList(0, 1375))
+			.filteredOn((node) -> !node.view().find(source.id()).orElseThrow().member().metadata().containsKey("new"))
+			.hasSizeLessThan(14);
 	}
 
 	private void serveOneJoin() {

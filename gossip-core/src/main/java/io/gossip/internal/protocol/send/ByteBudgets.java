@@ -230,11 +230,11 @@ public final class ByteBudgets {
 	}
 
 	/**
-	 * Charges a request for a share of the table to the budget for updates. A joiner
-	 * sends up to 64 at once, and never delays them. They delay its updates by a second
-	 * at most.
+	 * Charges a request for a share of the table, or its answer, to the budget for
+	 * updates. These never wait for that budget, although a joiner sends up to 64
+	 * requests at once. They delay updates by about a second at most.
 	 */
-	void spendShareRequest(long nowNanos, int bytes) {
+	public void spendShare(long nowNanos, int bytes) {
 		if (this.rumors.waitNanos(nowNanos, 0) < MAX_DEBT_NANOS) {
 			spendRumors(nowNanos, bytes + this.overheadBytes);
 		}

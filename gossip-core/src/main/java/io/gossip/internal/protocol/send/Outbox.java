@@ -450,7 +450,7 @@ public class Outbox {
 	/** Sends a request for a share of the table as a frame, and charges it. */
 	public void sendShareRequest(long nowNanos, Address to) {
 		sendFrame(to, TrafficClass.BULK);
-		this.budgets.spendShareRequest(nowNanos, this.encoder.length());
+		this.budgets.spendShare(nowNanos, this.encoder.length());
 	}
 
 	/** Sends the datagram and charges it to the budget of anti-entropy. */

@@ -12,6 +12,7 @@ import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.junit.jupiter.api.Test;
@@ -173,6 +174,31 @@ class SnapshotTests {
 		assertThat(isServed(first)).isEqualTo(!isPaced);
 		this.harness.run(1500 * EngineHarness.MILLI);
 		assertThat(isServed(first)).isTrue();
+	}
+
+	/** The helper has yet to spread all the records, which uses up its budget. */
+	@ParameterizedTest
+	@CsvSource({ "2500, 350, true", "1000, 900, false" })
+	void aShareOfManySmallRecordsDisplacesUpdatesForAWhile(int members, int metadataBytes, boolean displaces) {
+		Node helper = seedAtRest(members, metadataBytes);
+		this.harness.run(EngineHarness.SECOND);
+		int before = bytesOfUpdatesInASecond(helper);
+		this.harness.peer("joiner")
+			.tellByConnection(helper,
+					(packet) -> packet.join(5, true, 1, new SnapshotShare(0, SnapshotShare.MAX_COUNT)));
+		assertThat(bytesOfUpdatesInASecond(helper) < 0.7 * before).isEqualTo(displaces);
+		this.harness.run(EngineHarness.SECOND);
+		assertThat(bytesOfUpdatesInASecond(helper)).isGreaterThan(7 * before / 10);
+	}
+
+	private int bytesOfUpdatesInASecond(Node node) {
+		this.harness.sent.clear();
+		this.harness.run(EngineHarness.SECOND);
+		return node.sent()
+			.stream()
+			.filter((packet) -> packet.trafficClass() == TrafficClass.RUMOR)
+			.mapToInt((packet) -> packet.bytes().length)
+			.sum();
 	}
 
 	@Test

@@ -48,7 +48,7 @@ class ByteBudgetsTests {
 	@Test
 	void requestsForSharesDelayUpdatesByAboutASecondAtMost() {
 		for (int request = 0; request < 10_000; request++) {
-			this.budgets.spendShareRequest(0, 300);
+			this.budgets.spendShare(0, 300);
 		}
 		assertThat(this.budgets.grantsRumors(990 * MILLI)).isFalse();
 		assertThat(this.budgets.grantsRumors(1010 * MILLI)).isTrue();
