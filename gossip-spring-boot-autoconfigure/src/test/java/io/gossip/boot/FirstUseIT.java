@@ -82,24 +82,24 @@ class FirstUseIT {
 	private static final String EXPECTED = """
 			GossipCluster.localMember                       JOINED returns orders-1.*
 			GossipCluster.view                              JOINED returns .*
-			Member.uri                                      JOINED throws IllegalStateException: .*until its server has started.*
+			Member.uri                                      JOINED throws IllegalState.*until its server has started.*
 			ClusterView.size                                JOINED returns 1
 			(Member|ClusterView)\\..*                       JOINED returns .*
 			ClusterValues.(get|all|entries|put|remove)      JOINED returns .*
-			ClusterValues.*Async                            STOPPED fails with IllegalStateException: .*ApplicationRunner.*
+			ClusterValues.*Async                            STOPPED fails with IllegalState.*ApplicationRunner.*
 			Supplier.get                                    JOINED returns Flags.count=0.
-			Topic.(publish|send)                            STOPPED throws IllegalStateException: .*ApplicationRunner.*
-			Topic.*Async                                    STOPPED fails with IllegalStateException: .*ApplicationRunner.*
-			ClusterJobs.runNow                              STOPPED throws IllegalStateException: .*not during its startup.*
-			ClusterJobs.runNowAsync                         STOPPED fails with IllegalStateException: .*not during its startup.*
+			Topic.(publish|send)                            STOPPED throws IllegalState.*ApplicationRunner.*
+			Topic.*Async                                    STOPPED fails with IllegalState.*ApplicationRunner.*
+			ClusterJobs.runNow                              STOPPED throws IllegalState.*not during its startup.*
+			ClusterJobs.runNowAsync                         STOPPED fails with IllegalState.*not during its startup.*
 			Ownership.(owns|runIfOwner)                     STOPPED returns false
 			Ownership.ownerOf                               STOPPED returns Optional.empty
 			Readings.(all|top)                              STOPPED returns \\[]
 			GossipNode.start                                JOINED returns null
 			GossipNode.awaitJoined                          STOPPED returns false
-			GossipNode.announcePause|Diagnostics.boundPort  STOPPED throws IllegalStateException: .*ApplicationRunner.*
-			Diagnostics.compareWith                         STOPPED fails with IllegalStateException: .*ApplicationRunner.*
-			Revocations.(revoke|reinstate)                  STOPPED throws IllegalStateException: .*Call start.*
+			GossipNode.announcePause|Diagnostics.boundPort  STOPPED throws IllegalState.*ApplicationRunner.*
+			Diagnostics.compareWith                         STOPPED fails with IllegalState.*ApplicationRunner.*
+			Revocations.(revoke|reinstate)                  STOPPED throws IllegalState.*Call start.*
 			Revocations.isRevoked                           STOPPED returns false
 			.*DiscoveryClient.(getInstances|getServices)    JOINED returns .*
 			DiscoveryClient.probe|.*reactiveProbe           JOINED returns .*
