@@ -20,7 +20,9 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RepairScaleTests {
 
 	private static final int MAX_BYTES = 50_000;
+
+	private static final String MISSION = "mission --nodes 6000";
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
@@ -178,20 +182,29 @@ class RepairScaleTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void theMissionScenarioStaysWithinItsLimits(int seed) throws IOException {
-		String command = "mission --nodes 6000";
-		String json = Reports.simulate(command + " --seed " + seed);
+		checkMission(Reports.simulate(MISSION + " --seed " + seed), seed, MAX_BYTES);
+	}
+
+	/** One member exceeds the goal at the heal, as {@code benchmarks.md} explains. */
+	@PinnedSeeds("A known miss")
+	@Test
+	void theMissionThatMissesTheGoalForTrafficGetsNoWorse() throws IOException {
+		checkMission(Reports.measure(MISSION + " --seed 717026"), 717_026, 53_000);
+	}
+
+	private static void checkMission(String json, int seed, int maxBytes) throws IOException {
 		double news = Reports.figure(json, "spread99Millis.max") / 1000;
 		double deaths = Reports.figure(json, "deathsOfHealthy");
 		double bytes = Reports.figure(json, "bytesInOneSecondMax");
 		double heal = Reports.figure(json, "healMillis.max") / 1000;
-		row("`" + command + "`", seed,
+		row("`" + MISSION + "`", seed,
 				"an update at 99 %% of the reachable after %.2f s (10), one hash %.1f s"
 						+ " after the heal (30), at most %,.0f B/s (50,000); healthy dead %.0f (0)",
 				news, heal, bytes, deaths);
 		assertThat(deaths).isZero();
 		assertThat(news).isLessThanOrEqualTo(10);
 		assertThat(heal).isLessThanOrEqualTo(30);
-		assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
+		assertThat(bytes).isLessThanOrEqualTo(maxBytes);
 	}
 
 	@ParameterizedTest

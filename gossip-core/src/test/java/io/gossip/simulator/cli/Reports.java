@@ -15,13 +15,24 @@ public final class Reports {
 	}
 
 	public static String simulate(String command) {
+		return simulate(command, 0);
+	}
+
+	/** Like {@link #simulate(String)}, but the scenario may miss a goal. */
+	public static String measure(String command) {
+		String json = simulate(command, 1);
+		assertThat(figure(json, "invariantViolations")).as(command).isZero();
+		return json;
+	}
+
+	private static String simulate(String command, int maxStatus) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int status = Simulate.run((command + " --format json").split(" "),
 				new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
 		assertThat(status)
 			.as("%s: %s%s", command, err.toString(StandardCharsets.UTF_8), out.toString(StandardCharsets.UTF_8))
-			.isZero();
+			.isBetween(0, maxStatus);
 		return out.toString(StandardCharsets.UTF_8);
 	}
 

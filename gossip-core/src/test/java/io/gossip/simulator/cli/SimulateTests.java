@@ -189,6 +189,7 @@ class SimulateTests {
 		assertThat(run(command)).isEqualTo(1);
 		assertThat(output()).startsWith("1 of 4 goals is missed.")
 			.containsPattern("no member fails because it pauses for 2 s +[1-9][0-9]* of [0-9]+ +MISSED\n");
+		assertThat(Reports.figure(Reports.measure(command), "bytesInOneSecondMax")).isPositive();
 		assertThat(run(command + " --runs 2")).isEqualTo(1);
 		assertThat(errors()).contains("missed the goal 'no member fails because it pauses for 2 s', measured: ");
 	}
