@@ -8,6 +8,8 @@ import java.util.Map;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Preset;
+import io.gossip.config.Settings;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
@@ -20,8 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Several members of one of three zones restart at once, and join through one seed node.
- * Each case prints its time and the peak of the seed node.
+ * Several members of one of three zones restart at once and join, mostly through one seed
+ * node. These cases print their time and the peak of the seed node.
  */
 class SimultaneousJoinsTests {
 
@@ -53,6 +55,29 @@ class SimultaneousJoinsTests {
 	void largeRecordsDoNotDelayJoinsThroughAFreshSeedNodeUntilTheTimeout(Obstacle obstacle, int joiners) {
 		start(200, 4000, obstacle);
 		rejoin(joiners, obstacle);
+	}
+
+	/** Each share that a seed node happens to be asked for prolongs the attempt. */
+	@Tag("slow")
+	@ParameterizedTest
+	@CsvSource({ "850, 1", "850, 2", "1150, 2", "1150, 3", "1150, 4" })
+	void aJoinerThatReachesOnlyTwelveFreshSeedNodesNeedsAtMostHalfOfTheWanTimeout(int metadataBytes, long seed) {
+		this.world = SimulatedCluster.builder()
+			.nodes(100)
+			.seed(seed)
+			.seedNodes(12)
+			.config(GossipConfig.builder()
+				.set(Settings.PRESET, Preset.WAN)
+				.metadata("k", "v".repeat(metadataBytes))
+				.build())
+			.build();
+		this.world.startConverged();
+		Node joiner = this.world.addNode();
+		this.world.partitionPairs(
+				(one, other) -> Math.min(one.index(), other.index()) >= 12 && List.of(one, other).contains(joiner));
+		joiner.start();
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(joiner.phase()).isEqualTo(NodePhase.JOINED);
 	}
 
 	@Tag("slow")

@@ -149,14 +149,26 @@ class SnapshotTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "60, 1000, true", "300, 120, false", "200, 4000, true" })
-	void aFreshSeedSplitsItsTableUnlessTheClusterIsSmallOrTheFallbackIsCostly(int members, int metadataBytes,
-			boolean isWhole) {
+	@CsvSource({ "60, 1000, 1", "100, 200, 1", "300, 120, 3", "200, 400, 3", "100, 1100, 1", "200, 4000, 1" })
+	void aFreshSeedSplitsItsTableInThreeUnlessTheClusterIsSmallOrTheFallbackIsCostly(int members, int metadataBytes,
+			int shares) {
 		Node seed = seedAtRest(members, metadataBytes);
 		TestPeer joiner = ask(seed, "joiner", SnapshotShare.ANY);
+		TestPeer ofAll = ask(seed, "of-all", SnapshotShare.WHOLE);
 		this.harness.run(2 * EngineHarness.SECOND);
-		assertThat(snapshotBytes(joiner)).isPositive()
-			.matches((bytes) -> isWhole ? bytes > members * metadataBytes : bytes < 16 * 1024);
+		assertThat(Math.round((float) snapshotBytes(ofAll) / snapshotBytes(joiner))).isEqualTo(shares);
+	}
+
+	/** A sample counts the most that a record can take, which here exceeds 32 KB. */
+	@Test
+	void aSeedThatHasServedASnapshotTrustsItsSizeMoreThanASample() {
+		Node seed = seedAtRest(100, 270);
+		TestPeer first = ask(seed, "first", SnapshotShare.ANY);
+		this.harness.run(EngineHarness.SECOND);
+		TestPeer second = ask(seed, "second", SnapshotShare.ANY);
+		this.harness.run(EngineHarness.SECOND);
+		assertThat(snapshotBytes(first)).isBetween(1, 100 * 270);
+		assertThat(snapshotBytes(second)).isGreaterThan(100 * 270);
 	}
 
 	@ParameterizedTest
