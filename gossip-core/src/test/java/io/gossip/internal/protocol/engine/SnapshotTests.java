@@ -157,6 +157,7 @@ class SnapshotTests {
 		TestPeer ofAll = ask(seed, "of-all", SnapshotShare.WHOLE);
 		this.harness.run(2 * EngineHarness.SECOND);
 		assertThat(Math.round((float) snapshotBytes(ofAll) / snapshotBytes(joiner))).isEqualTo(shares);
+		assertThat(snapshotBytes(joiner) > members * metadataBytes).as("got the whole table").isEqualTo(shares == 1);
 	}
 
 	/** A sample counts the most that a record can take, which here exceeds 32 KB. */
