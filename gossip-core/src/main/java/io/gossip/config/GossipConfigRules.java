@@ -42,7 +42,8 @@ final class GossipConfigRules {
 			throw new InvalidSettingException(Settings.STATE_DIRECTORY.name(),
 					"'" + config.get(Settings.STATE_DIRECTORY) + "'",
 					"must not be set without node.name, because a node without a name has a new identity in each"
-							+ " process; set a name that is stable across restarts, or remove the directory");
+							+ " process; give each instance its own name that is stable across restarts,"
+							+ " or remove the directory");
 		}
 		checkMetadata(config.get(Settings.METADATA), config.get(AdvancedSettings.MAX_METADATA_SIZE));
 		if (config.get(Settings.PORT) + config.get(Settings.PORT_RANGE) - 1 > 65535) {
@@ -141,8 +142,10 @@ final class GossipConfigRules {
 							+ " cluster has either certificates or a shared key, so remove one of them");
 		}
 		if (!config.isSet(Settings.NODE_NAME)) {
-			throw new InvalidSettingException(Settings.NODE_NAME.name(), "not set", "must be set if security.ssl.bundle"
-					+ " is, because members compare it with the names in the certificate of this node");
+			throw new InvalidSettingException(Settings.NODE_NAME.name(), "not set",
+					"must be set if security.ssl.bundle"
+							+ " is, because members compare it with the names in the certificate of this node."
+							+ " Each running instance needs a name of its own");
 		}
 	}
 

@@ -155,7 +155,8 @@ public final class Revocations implements AutoCloseable {
 		GossipConfig config = node.config();
 		this.self = config.find(Settings.NODE_NAME)
 			.orElseThrow(() -> new InvalidSettingException(Settings.NODE_NAME.name(), "not set",
-					"must be set to use revocations. With a random name, a revoked node would escape by a restart"));
+					"must be set to use revocations, and differ between instances that run at the same time."
+							+ " With a random name, a revoked node would escape by a restart"));
 		this.cluster = node.cluster();
 		this.services = node.services();
 		this.store = Objects.requireNonNull(store, "store");
@@ -187,7 +188,7 @@ public final class Revocations implements AutoCloseable {
 			first.completeExceptionally(new IllegalStateException("The revocation store needs the running cluster,"
 					+ " but the node must read the revocations before it starts. Do not use localMember(), view(),"
 					+ " cluster values or service discovery in the store. If the member's name is a tag of its meters,"
-					+ " set gossip.node.name, and use that property for the tag"));
+					+ " give each instance its own gossip.node.name, and use that for the tag"));
 		}
 		try {
 			this.services.await(first, this.firstReadTimeout);

@@ -104,7 +104,7 @@ class DataSourcesIT {
 		for (ApplicationContextRunner order : List.of(tagged.withBean(MeteredPool.class),
 				tagged.withBean(MeterUser.class).withBean(MeteredPool.class))) {
 			order.run((context) -> assertThat(reportOf(context.getStartupFailure())).contains("localMember()",
-					"set gossip.node.name, and use that property for the tag"));
+					"its own gossip.node.name, and use that for the tag"));
 		}
 	}
 

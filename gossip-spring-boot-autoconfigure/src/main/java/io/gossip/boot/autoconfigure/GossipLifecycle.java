@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.gossip.GossipException;
 import io.gossip.Internal;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
@@ -92,6 +93,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 
 	/**
 	 * Starts the node, and waits until it has joined or its attempt to join has failed.
+	 * @throws GossipException.NameConflict if another live process has the node's name
 	 */
 	@Override
 	public void start() {
@@ -99,7 +101,11 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 			return;
 		}
 		startNode(this.isDrained && !this.starter.isStartedEarly());
-		this.starter.awaitAttempt();
+		if (this.starter.awaitAttempt() instanceof GossipException.NameConflict conflict) {
+			// The node does not try again, so this instance must not replace the other.
+			this.node.halt();
+			throw conflict;
+		}
 		this.isRunning = true;
 	}
 

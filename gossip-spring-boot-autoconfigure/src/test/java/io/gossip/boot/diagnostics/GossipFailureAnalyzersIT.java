@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Set;
 
 import io.gossip.NodePhase;
 import io.gossip.boot.GossipConfigCustomizer;
@@ -16,6 +17,8 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.NodeStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -160,8 +163,9 @@ class GossipFailureAnalyzersIT {
 			.contains("gossip.transport.advertise-address=${POD_IP}");
 	}
 
-	@Test
-	void aNameInUseFailsTheStartOfANodeThatHasToJoin(CapturedOutput output) {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aNameInUseFailsTheStart(boolean mustJoin, CapturedOutput output) {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class);
 				ConfigurableApplicationContext first = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.node.name=same")) {
@@ -170,7 +174,7 @@ class GossipFailureAnalyzersIT {
 			assertThatException().isThrownBy(
 					() -> TestNode
 						.run(Nothing.class, TestNode.seed(one), "--gossip.node.name=same",
-								"--gossip.join.required=true", "--gossip.join.timeout=1h")
+								"--gossip.join.required=" + mustJoin, "--gossip.join.timeout=1h")
 						.close());
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("The gossip node was rejected. The name 'same' is taken in cluster 'default'")

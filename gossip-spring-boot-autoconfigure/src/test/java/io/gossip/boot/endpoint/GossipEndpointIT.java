@@ -16,6 +16,7 @@ import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.SharedEventLoop;
@@ -137,12 +138,13 @@ class GossipEndpointIT {
 	@Test
 	void aNodeWhoseNameIsTakenShowsTheOtherProcessAndCountsTheConflict() throws Exception {
 		try (ConfigurableApplicationContext seed = TestNode.run(Nothing.class);
-				ConfigurableApplicationContext first = TestNode.run(Nothing.class, TestNode.seed(seed),
+				ConfigurableApplicationContext second = TestNode.web(Web.class, TestNode.seed(seed),
 						"--gossip.node.name=same")) {
-			TestNode.awaitAlive(first, 2);
-			TestNode.awaitAlive(seed, 2);
-			try (ConfigurableApplicationContext second = TestNode.web(Web.class, TestNode.seed(seed),
+			second.getBean(GossipLifecycle.class).leave();
+			try (ConfigurableApplicationContext first = TestNode.run(Nothing.class, TestNode.seed(seed),
 					"--gossip.node.name=same")) {
+				TestNode.awaitAlive(seed, 2);
+				second.getBean(GossipLifecycle.class).rejoin();
 				TestNode.awaitPhase(second, NodePhase.CONFLICT);
 				String address = TestNode.cluster(first).localMember().address().toString();
 				TestNode.await("the address",
