@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.gossip.Subscription;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -90,6 +91,15 @@ public final class Callbacks {
 
 	Warnings warnings() {
 		return this.warnings;
+	}
+
+	/** Creates a check that runs on the node thread, unless the node is closed. */
+	CoalescingTask delayedCheck(long delayNanos, Runnable check) {
+		return CoalescingTask.delayed(this.scheduler, delayNanos, () -> {
+			if (!this.isClosed) {
+				check.run();
+			}
+		});
 	}
 
 	long nanoTime() {

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.gossip.Subscription;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ public abstract class ListenerQueue<E> {
 
 	private static final long BLOCKED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+	private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
 	private final Callbacks callbacks;
 
 	private final String subject;
@@ -27,6 +30,8 @@ public abstract class ListenerQueue<E> {
 	private final Listeners<E> listeners;
 
 	private final Executor lane;
+
+	private final CoalescingTask check;
 
 	private final ArrayDeque<E> queue = new ArrayDeque<>();
 
@@ -47,6 +52,7 @@ public abstract class ListenerQueue<E> {
 		this.subject = subject;
 		this.listeners = new Listeners<>(callbacks);
 		this.lane = callbacks.newLane();
+		this.check = callbacks.delayedCheck(CHECK_INTERVAL_NANOS, this::warnIfBlocked);
 	}
 
 	/**
@@ -113,6 +119,7 @@ public abstract class ListenerQueue<E> {
 		this.takenNanos = this.callbacks.nanoTime();
 		if (event != null) {
 			taken(event);
+			warnIfBlocked();
 		}
 		else if (this.isBlocked) {
 			this.isBlocked = false;
@@ -121,9 +128,17 @@ public abstract class ListenerQueue<E> {
 		return event;
 	}
 
-	private void warnIfBlocked() {
-		long nanos = this.callbacks.nanoTime() - this.takenNanos;
-		if (nanos >= BLOCKED_AFTER_NANOS && !this.isBlocked) {
+	/**
+	 * Checks the running listener, and repeats that for as long as events wait for it.
+	 */
+	private synchronized void warnIfBlocked() {
+		if (this.isBlocked || !this.isDraining || this.queue.isEmpty()) {
+			return;
+		}
+		if (this.callbacks.nanoTime() - this.takenNanos < BLOCKED_AFTER_NANOS) {
+			this.check.request();
+		}
+		else {
 			this.isBlocked = true;
 			this.callbacks.warnings()
 				.raise(Warning.LISTENER_BLOCKED, this.subject,

@@ -32,12 +32,12 @@ class EventQueueTests {
 	private final List<ClusterEvent> seen = new ArrayList<>();
 
 	@Test
-	void eventsAreDeliveredInOrderByOneTaskThatStartsWithTheFirstEvent() {
+	void eventsAreDeliveredInOrderByOneTaskAndWatchedByOneTimer() {
 		this.queue.subscribe(this.seen::add);
 		assertThat(this.time.pending()).isZero();
 		List<ClusterEvent> sent = IntStream.rangeClosed(1, MAX_QUEUE).mapToObj(Events::joined).toList();
 		sent.forEach(this.queue::publish);
-		assertThat(this.time.pending()).isOne();
+		assertThat(this.time.pending()).isEqualTo(2);
 		this.time.runDue();
 		assertThat(this.seen).containsExactlyElementsOf(sent);
 	}
@@ -87,7 +87,9 @@ class EventQueueTests {
 		List.of(joined(1), joined(2)).forEach(this.queue::publish);
 		this.callbacks.close(Duration.ofSeconds(2));
 		this.queue.publish(joined(3));
+		this.time.run(Duration.ofMinutes(1));
 		assertThat(this.time.pending()).isZero();
+		assertThat(this.callbacks.warnings().texts()).isEmpty();
 		assertThat(this.seen).containsExactly(joined(1), joined(2));
 	}
 
