@@ -21,6 +21,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -198,6 +200,32 @@ class MonitoringIT {
 				      - { expr: '%1$s', eval_time: 1m, exp_samples: [ { value: 1 } ] }
 				""".formatted(dashboardQuery("count(count_values")));
 		promtool("test", file);
+	}
+
+	@Tag("system")
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			max(                            | gossip_members              | state="alive"               | 9
+			max by (state) (                | gossip_members              | state="failed"              | 9
+			min by (state) (                | gossip_members              | state="alive"               | 0
+			min by (gossip_service, name) ( | gossip_jobs_overdue_seconds | gossip_service="a",name="b" | 0
+			avg(                            | gossip_view_divergence      | ''                          | 0
+			avg(                            | gossip_local_health         | ''                          | 0
+			max(                            | gossip_zones_unreachable    | ''                          | 9
+			max(                            | gossip_sentinels_divergent  | ''                          | 9
+			""")
+	void theDashboardIgnoresTheFiguresOfANodeThatHasLeft(String aggregation, String meter, String tags, int frozen,
+			@TempDir Path folder) throws Exception {
+		promtool("test", Files.writeString(folder.resolve("figures.yml"), """
+				tests:
+				  - interval: 1m
+				    input_series:
+				      - { series: '%1$s{gossip_cluster="shop", instance="a", %2$s}', values: '1' }
+				      - { series: '%1$s{gossip_cluster="shop", instance="b", %2$s}', values: '%3$s' }
+				      - { series: 'gossip_phase{gossip_cluster="shop", instance="b", phase="left"}', values: '1' }
+				    promql_expr_test:
+				      - { expr: 'sum(%4$s)', eval_time: 0m, exp_samples: [ { value: 1 } ] }
+				""".formatted(meter, tags, frozen, dashboardQuery(aggregation + meter))));
 	}
 
 	private static String dashboardQuery(String beginning) {
