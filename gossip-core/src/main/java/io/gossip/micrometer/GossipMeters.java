@@ -245,10 +245,10 @@ public enum GossipMeters implements MeterDocumentation {
 		/** The service of this node, or empty if it has none. */
 		SERVICE,
 
-		/** The zone of this node, or empty if it has none. */
+		/** The zone of this node, if it has one. */
 		ZONE,
 
-		/** The metadata {@code version} of this node, or empty if there is none. */
+		/** The metadata {@code version} of this node, if there is one. */
 		VERSION,
 
 		/**

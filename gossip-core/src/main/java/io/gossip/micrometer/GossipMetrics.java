@@ -123,10 +123,14 @@ public final class GossipMetrics implements MeterBinder {
 	}
 
 	private void bindNode(MeterRegistry registry, Member node) {
-		gauge(registry, GossipMeters.NODE,
-				Tags.of(GossipMeters.Tags.NAME.asString(), node.name(), GossipMeters.Tags.ZONE.asString(),
-						node.zone().name(), GossipMeters.Tags.VERSION.asString(),
-						node.metadata().getOrDefault("version", "")),
+		// A blank tag would override a common tag of the application.
+		List<Tag> own = Tags
+			.of(GossipMeters.Tags.ZONE.asString(), node.zone().name(), GossipMeters.Tags.VERSION.asString(),
+					node.metadata().getOrDefault("version", ""))
+			.stream()
+			.filter((tag) -> !tag.getValue().isBlank())
+			.toList();
+		gauge(registry, GossipMeters.NODE, Tags.concat(own, GossipMeters.Tags.NAME.asString(), node.name()),
 				(watched) -> 1);
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
@@ -44,7 +45,7 @@ class GossipMetricsTests {
 	private final GossipMetrics metrics = new GossipMetrics(this.node);
 
 	private GossipNode node() {
-		return this.time.standalone(GossipConfig.defaults(), (setup) -> {
+		return this.time.standalone(GossipConfig.builder().set(Settings.ZONE, "west").build(), (setup) -> {
 			this.engine = setup.counters();
 			return new GossipEngine(setup);
 		});
@@ -76,6 +77,7 @@ class GossipMetricsTests {
 
 	@Test
 	void exactlyTheDocumentedMetersAreRegistered() {
+		this.node.cluster().putMetadata("version", "1");
 		bindAndStart();
 		this.node.cluster().jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (time) -> {
 		});
@@ -111,10 +113,21 @@ class GossipMetricsTests {
 		this.metrics.bindTo(late);
 		for (MeterRegistry each : List.of(this.registry, late)) {
 			assertThat(each.get("gossip.node")
-				.tags("name", this.node.cluster().localMember().name(), "zone", "", "version", "2.14.1")
+				.tags("name", this.node.cluster().localMember().name(), "zone", "west", "version", "2.14.1")
 				.gauge()
 				.value()).isOne();
 		}
+	}
+
+	@Test
+	void aNodeWithoutAZoneOrVersionLeavesTheseTagsToTheApplication() {
+		GossipNode plain = this.time.standalone(GossipConfig.defaults(), GossipEngine::new);
+		plain.start();
+		this.registry.config().commonTags("version", "7");
+		new GossipMetrics(plain).bindTo(this.registry);
+		Meter.Id meter = this.registry.get("gossip.node").gauge().getId();
+		assertThat(meter.getTag("version")).isEqualTo("7");
+		assertThat(meter.getTag("zone")).isNull();
 	}
 
 	@Test
