@@ -3,6 +3,7 @@ package io.gossip.boot.autoconfigure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -12,12 +13,16 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.core.type.AnnotationMetadata;
 
 /**
@@ -40,12 +45,26 @@ final class BuildTimeSwitches implements BeanFactoryPostProcessor {
 	private static Map<String, String> read(Environment environment) {
 		Binder binder = Binder.get(environment);
 		Map<String, String> values = new TreeMap<>();
-		DEFAULTS.forEach((name, usual) -> values.put(name,
-				binder.bind("gossip." + name, String.class).orElse(usual).toLowerCase(Locale.ROOT).replace('_', '-')));
+		DEFAULTS.keySet().forEach((name) -> values.put(name, read(binder, name)));
 		boolean hasCaches = Stream.of("gossip.cache.names", "gossip.cache.cross-service")
 			.anyMatch((name) -> !binder.bind(name, Bindable.listOf(String.class)).orElse(List.of()).isEmpty());
 		values.put("cache.names", hasCaches ? "set" : "empty");
 		return values;
+	}
+
+	/** Binds a switch like {@link GossipProperties}, and returns its usual spelling. */
+	private static String read(Binder binder, String name) {
+		Class<?> type = switch (name) {
+			case "discovery.balancing" -> GossipProperties.Discovery.Balancing.class;
+			case "revocation.store" -> GossipProperties.Revocation.Store.class;
+			default -> Boolean.class;
+		};
+		String usual = Objects.requireNonNull(DEFAULTS.get(name), name);
+		return binder.bind("gossip." + name, type)
+			.map(Object::toString)
+			.orElse(usual)
+			.toLowerCase(Locale.ROOT)
+			.replace('_', '-');
 	}
 
 	@Override
@@ -59,6 +78,22 @@ final class BuildTimeSwitches implements BeanFactoryPostProcessor {
 						+ " the build as well, for example in application.yml");
 			}
 		});
+	}
+
+	/** Evaluates {@link ConditionalOnSwitch}. */
+	static final class OnSwitch extends SpringBootCondition {
+
+		@Override
+		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			ConditionalOnSwitch wanted = metadata.getAnnotations().get(ConditionalOnSwitch.class).synthesize();
+			for (String name : wanted.value()) {
+				if (!read(Binder.get(context.getEnvironment()), name).equals(wanted.is())) {
+					return ConditionOutcome.noMatch("gossip." + name + " is not " + wanted.is());
+				}
+			}
+			return ConditionOutcome.match();
+		}
+
 	}
 
 	/** Records the values during the build, as part of the generated code. */

@@ -27,7 +27,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -225,7 +224,7 @@ public final class GossipAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	@ConditionalOnBooleanProperty(name = "gossip.discovery.readiness", matchIfMissing = true)
+	@ConditionalOnSwitch("discovery.readiness")
 	Readiness gossipReadiness(GossipNode node, ObjectProvider<ReadinessCheck> check,
 			ObjectProvider<ApplicationArguments> arguments, ConfigurableApplicationContext context) {
 		// Without a SpringApplication, which registers its arguments as a bean, nothing
@@ -244,14 +243,14 @@ public final class GossipAutoConfiguration {
 	static class NodeConfiguration {
 
 		@Bean
-		@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
+		@ConditionalOnSwitch("enabled")
 		@ConditionalOnMissingBean(GossipConnectionDetails.class)
 		PropertiesGossipConnectionDetails gossipConnectionDetails(GossipProperties properties) {
 			return new PropertiesGossipConnectionDetails(properties);
 		}
 
 		@Bean
-		@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
+		@ConditionalOnSwitch("enabled")
 		@ConditionalOnMissingBean
 		SeedProvider gossipSeedProvider(GossipConnectionDetails connectionDetails) {
 			return new IsolatedSeeds.OfDetails(connectionDetails);

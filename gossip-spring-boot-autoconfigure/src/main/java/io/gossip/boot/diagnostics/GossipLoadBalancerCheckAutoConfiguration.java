@@ -1,11 +1,11 @@
 package io.gossip.boot.diagnostics;
 
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnMissingClass("org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory")
 @ConditionalOnMissingBean(type = "org.springframework.cloud.client.loadbalancer.LoadBalancerClient")
 @ConditionalOnSingleCandidate(GossipNode.class)
-@ConditionalOnBooleanProperty(name = { "gossip.enabled", "gossip.discovery.enabled" }, matchIfMissing = true)
+@ConditionalOnSwitch({ "enabled", "discovery.enabled" })
 public final class GossipLoadBalancerCheckAutoConfiguration {
 
 	GossipLoadBalancerCheckAutoConfiguration() {

@@ -3,6 +3,7 @@ package io.gossip.boot.discovery;
 import java.util.Objects;
 
 import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipProperties;
@@ -14,7 +15,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -44,7 +44,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass({ GossipNode.class, DiscoveryClient.class })
 @ConditionalOnSingleCandidate(GossipNode.class)
 @ConditionalOnDiscoveryEnabled
-@ConditionalOnBooleanProperty(name = { "gossip.enabled", "gossip.discovery.enabled" }, matchIfMissing = true)
+@ConditionalOnSwitch({ "enabled", "discovery.enabled" })
 public final class GossipDiscoveryAutoConfiguration {
 
 	GossipDiscoveryAutoConfiguration() {

@@ -1,5 +1,6 @@
 package io.gossip.boot.discovery;
 
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.node.GossipNode;
 
@@ -32,7 +33,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass({ GossipNode.class, ServiceRegistry.class })
 @ConditionalOnSingleCandidate(GossipNode.class)
 @ConditionalOnDiscoveryEnabled
-@ConditionalOnBooleanProperty(name = { "gossip.enabled", "gossip.discovery.enabled" }, matchIfMissing = true)
+@ConditionalOnSwitch({ "enabled", "discovery.enabled" })
 public final class GossipServiceRegistryAutoConfiguration {
 
 	private static final String AUTO_REGISTRATION = "spring.cloud.service-registry.auto-registration.enabled";

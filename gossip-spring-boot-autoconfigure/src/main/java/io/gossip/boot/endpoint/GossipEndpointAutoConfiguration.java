@@ -1,6 +1,7 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
@@ -22,7 +23,6 @@ import org.springframework.boot.actuate.endpoint.web.PathMapper;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -100,7 +100,7 @@ public final class GossipEndpointAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		@ConditionalOnBooleanProperty(name = "gossip.endpoint.page", matchIfMissing = true)
+		@ConditionalOnSwitch("endpoint.page")
 		@ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class, exposure = EndpointExposure.WEB)
 		GossipPage gossipPage(ObjectProvider<PathMapper> paths) {
 			String path = PathMapper.getRootPath(paths.orderedStream().toList(), EndpointId.of("gossip"));

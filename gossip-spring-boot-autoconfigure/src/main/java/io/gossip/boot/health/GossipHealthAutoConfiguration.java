@@ -3,6 +3,7 @@ package io.gossip.boot.health;
 import java.util.List;
 
 import io.gossip.boot.ReadinessCheck;
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.PropertyCheck;
@@ -13,7 +14,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -58,7 +58,7 @@ public final class GossipHealthAutoConfiguration {
 	@Bean
 	@ConditionalOnBean(HealthEndpoint.class)
 	@ConditionalOnMissingBean(ReadinessCheck.class)
-	@ConditionalOnBooleanProperty(name = "gossip.discovery.readiness", matchIfMissing = true)
+	@ConditionalOnSwitch("discovery.readiness")
 	ReadinessGroup gossipReadinessGroup(HealthEndpoint endpoint) {
 		return new ReadinessGroup(endpoint);
 	}

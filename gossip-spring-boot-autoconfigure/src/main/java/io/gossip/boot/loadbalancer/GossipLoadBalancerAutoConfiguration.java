@@ -1,6 +1,7 @@
 package io.gossip.boot.loadbalancer;
 
 import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.discovery.GossipDiscoveryAutoConfiguration;
 import io.gossip.boot.discovery.OutlierDetector;
@@ -14,7 +15,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientSpecification;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
@@ -85,7 +85,7 @@ public final class GossipLoadBalancerAutoConfiguration {
 
 	/** Replaces round robin with a choice that depends on latencies. */
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnProperty(name = "gossip.discovery.balancing", havingValue = "latency")
+	@ConditionalOnSwitch(value = "discovery.balancing", is = "latency")
 	static class LatencyConfiguration {
 
 		@Bean

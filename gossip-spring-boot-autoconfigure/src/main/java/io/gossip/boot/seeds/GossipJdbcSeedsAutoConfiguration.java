@@ -4,6 +4,7 @@ import javax.sql.DataSource;
 
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.GossipDataSource;
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.NodeParticipant;
@@ -21,7 +22,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -33,8 +33,7 @@ import org.springframework.context.annotation.Primary;
  */
 @AutoConfiguration(before = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
-@ConditionalOnBooleanProperty("gossip.jdbc-seeds.enabled")
-@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
+@ConditionalOnSwitch({ "enabled", "jdbc-seeds.enabled" })
 @ImportRuntimeHints(GossipJdbcSeedsAutoConfiguration.SchemaHints.class)
 public final class GossipJdbcSeedsAutoConfiguration {
 

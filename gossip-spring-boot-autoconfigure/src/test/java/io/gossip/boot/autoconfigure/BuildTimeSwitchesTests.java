@@ -35,7 +35,9 @@ class BuildTimeSwitchesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "gossip.enabled=false", "gossip.discovery.balancing=ROUND_ROBIN", "gossip.seeds=a" })
+	@ValueSource(strings = { "gossip.enabled=false", "gossip.discovery.balancing=ROUND_ROBIN", "gossip.seeds=a",
+			"gossip.enabled=off", "gossip.endpoint.page=yes", "gossip.discovery.balancing=roundRobin",
+			"gossip.revocation.store=" })
 	void aPropertyThatTakesEffectIsAccepted(String property) {
 		assertThatNoException().isThrownBy(() -> start(property));
 	}

@@ -3,6 +3,7 @@ package io.gossip.boot.revocation.jdbc;
 import javax.sql.DataSource;
 
 import io.gossip.boot.GossipDataSource;
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.jdbc.JdbcTable;
@@ -20,7 +21,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
@@ -31,7 +31,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = GossipRevocationAutoConfiguration.class,
 		afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnClass(GossipNode.class)
-@ConditionalOnProperty(name = "gossip.revocation.store", havingValue = "jdbc")
+@ConditionalOnSwitch(value = "revocation.store", is = "jdbc")
 @ConditionalOnBean({ GossipNode.class, GossipProperties.class })
 @ImportRuntimeHints(GossipJdbcRevocationAutoConfiguration.SchemaHints.class)
 public final class GossipJdbcRevocationAutoConfiguration {

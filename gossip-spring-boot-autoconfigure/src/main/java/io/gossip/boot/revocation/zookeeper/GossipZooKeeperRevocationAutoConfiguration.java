@@ -1,5 +1,6 @@
 package io.gossip.boot.revocation.zookeeper;
 
+import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.PropertyCheck;
@@ -16,7 +17,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -28,7 +28,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = GossipRevocationAutoConfiguration.class,
 		afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration")
 @ConditionalOnClass(GossipNode.class)
-@ConditionalOnProperty(name = "gossip.revocation.store", havingValue = "zookeeper")
+@ConditionalOnSwitch(value = "revocation.store", is = "zookeeper")
 @ConditionalOnBean({ GossipNode.class, GossipProperties.class })
 public final class GossipZooKeeperRevocationAutoConfiguration {
 
