@@ -35,8 +35,8 @@ public final class Settings {
 	public static final Setting<String> CLUSTER = add(Setting.text("cluster", "default", 1, 128));
 
 	/**
-	 * Name of the node, unique in the cluster and stable across restarts. Without a name,
-	 * every new process is a new member.
+	 * Name of the node, which is stable across restarts and must differ between instances
+	 * that run at the same time. Without a name, every new process is a new member.
 	 */
 	public static final Setting<String> NODE_NAME = add(Setting.text("node.name", null, 1, 128));
 

@@ -3,12 +3,15 @@ package io.gossip.boot;
 import java.util.Map;
 
 import io.gossip.GossipCluster;
+import io.gossip.MemberEvent;
 
 /**
  * Callback for contributing labels to the node's metadata that are known only at runtime.
- * Beans of this type are called in {@code @Order} before every start of the node, and an
- * exception fails that start. Use {@link GossipCluster#updateMetadata} for changes while
- * it runs.
+ * Beans of this type are called in {@code @Order} when the application context starts the
+ * node and on each rejoin, and an exception fails that start. If a bean has started the
+ * node earlier by using the cluster, the other members get the labels in a
+ * {@link MemberEvent.Updated} event. Use {@link GossipCluster#updateMetadata} for later
+ * changes.
  */
 @FunctionalInterface
 public interface MemberMetadataContributor {

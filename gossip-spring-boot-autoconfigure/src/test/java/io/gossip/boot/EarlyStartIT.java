@@ -124,6 +124,21 @@ class EarlyStartIT {
 		}
 	}
 
+	@Test
+	void thePortAndTheContributedLabelsFollowInUpdates() {
+		List<MemberEvent> events = new CopyOnWriteArrayList<>();
+		this.cluster.subscribe(MemberEvent.class, events::add);
+		try (ConfigurableApplicationContext orders = TestNode.web(Tagged.class, TestNode.seed(this.quotes),
+				TestNode.ALL_AUTO_CONFIGURATIONS)) {
+			TestNode.await("the update",
+					() -> events.stream()
+						.anyMatch((event) -> event instanceof MemberEvent.Updated
+								&& event.member().metadata().containsKey("color")
+								&& event.member().uri().equals(TestNode.cluster(orders).localMember().uri())));
+			assertThat(events.get(0).member().metadata()).doesNotContainKeys("color", ServiceMetadata.HTTP_PORT);
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void aSeedProviderReadsItsOwnAddressWithoutWaitingForTheJoin(boolean startsEarly) {
@@ -271,6 +286,11 @@ class EarlyStartIT {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Tagged {
+
+		@Bean
+		MemberMetadataContributor labels() {
+			return (metadata) -> metadata.put("color", "blue");
+		}
 
 		@Bean
 		MeterRegistryCustomizer<MeterRegistry> memberTag(GossipCluster cluster) {
