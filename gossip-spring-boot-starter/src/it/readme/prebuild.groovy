@@ -1,2 +1,2 @@
-fixtures = ["ChildProcess", "Eventually", "Lab"]
+fixtures = ["ChildProcess", "Eventually", "Lab", "SlowMachine"]
 evaluate(new File(root, "gossip-spring-boot-starter/src/it/code-blocks.groovy"))

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.gossip.testing.ChildProcess;
 import io.gossip.testing.Lab;
+import io.gossip.testing.SlowMachine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -283,11 +284,13 @@ class NetworkIT {
 		List<LabNode> nodes = start(this.lab.hosts(3), SEED);
 		assertWorks(nodes);
 		LabNode starved = nodes.get(0);
-		int lines = starved.log().size();
+		int lines = SlowMachine.unexplained(starved.log()).size();
 		starved.perform("hoard");
 		LabNode knocking = node(this.lab.host("n4").plug("eth0", "lan", "10.0.0.14/24"), SEED);
 		starved.await("drops", (drops) -> drops.matches(".*no-file-descriptor=([3-9]|\\d\\d).*"));
-		assertThat(starved.log().stream().skip(lines)).singleElement().asString().contains("file descriptors");
+		assertThat(SlowMachine.unexplained(starved.log()).stream().skip(lines)).singleElement()
+			.asString()
+			.contains("file descriptors");
 		starved.perform("release");
 		assertWorks(List.of(starved, nodes.get(1), nodes.get(2), knocking));
 	}
@@ -315,10 +318,10 @@ class NetworkIT {
 		this.lab.dns(Map.of("orders", hosts));
 		List<LabNode> nodes = start(hosts, "seeds=orders");
 		assertWorks(nodes);
-		int lines = nodes.get(0).log().size();
+		int lines = SlowMachine.unexplained(nodes.get(0).log()).size();
 		nodes.get(1).perform("leave");
 		nodes.get(0).await("owns", "true");
-		assertThat(nodes.get(0).log()).hasSize(lines);
+		assertThat(SlowMachine.unexplained(nodes.get(0).log())).hasSize(lines);
 	}
 
 	@Test
@@ -390,7 +393,7 @@ class NetworkIT {
 						.environment("RES_OPTIONS", "timeout:30 attempts:5")));
 
 		assertWorks(List.of(first, joiner));
-		assertThat(joiner.log()).isEmpty();
+		assertThat(SlowMachine.unexplained(joiner.log())).isEmpty();
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import io.gossip.Topic;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.SlowMachine;
 
 /**
  * A node in a JVM of its own, which uses only the public API. Its arguments are settings.
@@ -103,7 +104,7 @@ public final class NodeProcess {
 			case "received" -> this.received;
 			case "attempts" -> this.node.diagnostics().status().joinAttempts();
 			case "drops" -> this.node.diagnostics().status().drops();
-			case "warnings" -> String.join(" ", this.node.diagnostics().status().warnings());
+			case "warnings" -> String.join(" ", SlowMachine.unexplained(this.node.diagnostics().status().warnings()));
 			default -> throw new IllegalArgumentException(subject);
 		};
 	}

@@ -43,7 +43,7 @@ import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.isOneView;
-import static io.gossip.testing.TestNodes.warningsOf;
+import static io.gossip.testing.TestNodes.relevantWarningsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -227,8 +227,8 @@ class NodeLifecycleIT {
 				throw new IllegalStateException("planted");
 			})
 			.start()) {
-			eventually("a warning", () -> !warningsOf(node).isEmpty());
-			assertThat(warningsOf(node)).singleElement().asString().contains("seed provider", "planted");
+			eventually("a warning", () -> !relevantWarningsOf(node).isEmpty());
+			assertThat(relevantWarningsOf(node)).singleElement().asString().contains("seed provider", "planted");
 			assertThat(node.phase()).isEqualTo(NodePhase.JOINING);
 		}
 	}

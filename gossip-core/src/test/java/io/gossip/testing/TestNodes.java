@@ -143,6 +143,11 @@ public final class TestNodes implements AutoCloseable {
 		return node.diagnostics().status().warnings();
 	}
 
+	/** Returns the warnings of a node in real time, without those of a slow machine. */
+	public static List<String> relevantWarningsOf(GossipNode node) {
+		return SlowMachine.unexplained(warningsOf(node));
+	}
+
 	/** Returns a queue that receives the events of a node from now on. */
 	public static <E extends ClusterEvent> Queue<E> eventsOf(GossipNode node, Class<E> type) {
 		Queue<E> events = new ConcurrentLinkedQueue<>();

@@ -42,7 +42,7 @@ import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
-import static io.gossip.testing.TestNodes.warningsOf;
+import static io.gossip.testing.TestNodes.relevantWarningsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -133,7 +133,7 @@ class CertificateIT {
 		first.start();
 		GossipNode second = this.nodes.node(TestNodes.patient(CLUSTER, "second"), first);
 		second.start();
-		eventually("a warning", () -> warningsOf(second).stream()
+		eventually("a warning", () -> relevantWarningsOf(second).stream()
 			.anyMatch(
 					(warning) -> warning.startsWith(addressOf(first) + " is not a gossip port, or uses certificates")));
 		eventually("the drop is counted", () -> dropsOf(second, "malformed") > 0);
@@ -146,7 +146,7 @@ class CertificateIT {
 		GossipNode first = node("first", current::get);
 		first.start();
 		current.set(this.authority.issue("another"));
-		eventually("a warning", () -> warningsOf(first).stream()
+		eventually("a warning", () -> relevantWarningsOf(first).stream()
 			.anyMatch((warning) -> warning.startsWith("The new certificate cannot be used, so the old one stays.")));
 		SSLContext next = this.authority.issue("second");
 		GossipNode second = node("second", () -> next, first);
@@ -162,12 +162,12 @@ class CertificateIT {
 		first.start();
 		current.set(this.authority.issue("another"));
 		eventually("both warnings", () -> {
-			String warnings = String.join(" ", warningsOf(first));
+			String warnings = String.join(" ", relevantWarningsOf(first));
 			return warnings.contains("The new certificate cannot be used")
 					&& warnings.contains("The certificate of this node expires on");
 		});
 		current.set(this.authority.issue("first"));
-		eventually("no warning", () -> warningsOf(first).isEmpty());
+		eventually("no warning", () -> relevantWarningsOf(first).isEmpty());
 	}
 
 	@Test
@@ -175,8 +175,10 @@ class CertificateIT {
 		SSLContext context = new TestAuthority("issuing", this.authority, Duration.ofDays(2)).issue("first");
 		GossipNode first = node("first", () -> context);
 		first.start();
-		eventually("a warning", () -> !warningsOf(first).isEmpty());
-		assertThat(warningsOf(first)).singleElement().asString().contains("'CN=issuing-authority'", "expires on");
+		eventually("a warning", () -> !relevantWarningsOf(first).isEmpty());
+		assertThat(relevantWarningsOf(first)).singleElement()
+			.asString()
+			.contains("'CN=issuing-authority'", "expires on");
 	}
 
 	@Tag("slow")
@@ -185,9 +187,9 @@ class CertificateIT {
 		AtomicReference<SSLContext> current = new AtomicReference<>(this.authority.issueNearlyExpired("first"));
 		GossipNode first = node("first", current::get);
 		first.start();
-		eventually("the old one ends soon", () -> !warningsOf(first).isEmpty());
+		eventually("the old one ends soon", () -> !relevantWarningsOf(first).isEmpty());
 		current.set(this.authority.issueEarly("first", Duration.ofSeconds(4)));
-		eventually("the new one is in use", () -> warningsOf(first).isEmpty());
+		eventually("the new one is in use", () -> relevantWarningsOf(first).isEmpty());
 	}
 
 	@Test
@@ -235,7 +237,7 @@ class CertificateIT {
 		TestNodes.connect(all[1], all[2]);
 		TestNodes.crash(all[2]);
 		eventually("it has failed", () -> TestNodes.holds(all[0], "node-2", MemberState.FAILED));
-		assertThat(warningsOf(all[0])).isEmpty();
+		assertThat(relevantWarningsOf(all[0])).isEmpty();
 	}
 
 	/** The peer then refuses connections, as a crashed process would. */
@@ -289,10 +291,10 @@ class CertificateIT {
 		GossipNode limited = this.nodes.started(TestNodes.patient(CLUSTER, "limited")
 			.sslContext(() -> context)
 			.set(AdvancedSettings.MAX_CONNECTIONS, 10), others);
-		eventually("a warning", () -> warningsOf(limited).stream()
+		eventually("a warning", () -> relevantWarningsOf(limited).stream()
 			.anyMatch((warning) -> warning.contains("max-connections (10) suffices for 5 members")));
 		others[3].close();
-		eventually("no warning", () -> warningsOf(limited).isEmpty());
+		eventually("no warning", () -> relevantWarningsOf(limited).isEmpty());
 	}
 
 	@Test

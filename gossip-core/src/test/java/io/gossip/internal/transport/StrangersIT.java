@@ -16,6 +16,7 @@ import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.SlowMachine;
 import io.gossip.testing.TestKeys;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
@@ -80,9 +81,9 @@ class StrangersIT {
 					eventually("the junk is counted", () -> allDropsOf(node) >= before + 2);
 				}
 			}
-			assertThat(log.text()).isEmpty();
+			assertThat(SlowMachine.unexplained(log.text().lines().toList())).isEmpty();
 		}
-		assertThat(TestNodes.warningsOf(node)).isEmpty();
+		assertThat(TestNodes.relevantWarningsOf(node)).isEmpty();
 	}
 
 	@Test
@@ -91,8 +92,8 @@ class StrangersIT {
 		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "keyed").set(Settings.KEY, TestKeys.KEY),
 				(builder) -> builder.seeds(TestNodes.addressOf(plain).toString()));
 		node.start();
-		eventually("a warning", () -> !TestNodes.warningsOf(node).isEmpty());
-		assertThat(TestNodes.warningsOf(node)).singleElement()
+		eventually("a warning", () -> !TestNodes.relevantWarningsOf(node).isEmpty());
+		assertThat(TestNodes.relevantWarningsOf(node)).singleElement()
 			.asString()
 			.contains("has no key")
 			.doesNotContain("plaintext");

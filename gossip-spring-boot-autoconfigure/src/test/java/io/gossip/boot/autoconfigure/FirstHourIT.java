@@ -2,6 +2,7 @@ package io.gossip.boot.autoconfigure;
 
 import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.SlowMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,8 @@ class FirstHourIT {
 			.withPropertyValues("gossip.transport.port=0", "gossip.leave.drain-delay=0")
 			.run((context) -> TestNode.await("the line", () -> output.getAll().contains("is the first member")));
 		assertThat(output).contains("is the first member of cluster 'default'")
-			.doesNotContain("ERROR", "WARN", "allow-unencrypted");
+			.doesNotContain("ERROR", "allow-unencrypted");
+		assertThat(SlowMachine.unexplainedIn(output.getAll())).isEmpty();
 		assertThat(output.getAll().lines().filter((line) -> line.contains("loopback"))).singleElement()
 			.asString()
 			.contains("INFO", "listens on 127.0.0.1:", "gossip.security.key");

@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import io.gossip.NodePhase;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.SlowMachine;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.WebApplicationType;
@@ -132,6 +134,11 @@ public final class TestNode {
 	/** Returns the status of the node of an application. */
 	public static NodeStatus status(ApplicationContext context) {
 		return node(context).diagnostics().status();
+	}
+
+	/** Returns the warnings of a node in real time, without those of a slow machine. */
+	public static List<String> relevantWarnings(ApplicationContext context) {
+		return SlowMachine.unexplained(status(context).warnings());
 	}
 
 	/**

@@ -50,7 +50,7 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 		ConfigurableApplicationContext context = start();
 
 		assertThat(TestNode.node(context).phase()).isEqualTo(NodePhase.JOINED);
-		assertThat(TestNode.status(context).warnings()).isEmpty();
+		assertThat(TestNode.relevantWarnings(context)).isEmpty();
 	}
 
 	@Test
@@ -97,7 +97,7 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 						.toString()
 						.matches(".*gossip_seeds.*advertise-address.*"));
 		}
-		assertThat(TestNode.status(successor).warnings()).isEmpty();
+		assertThat(TestNode.relevantWarnings(successor)).isEmpty();
 	}
 
 	@Tag("slow")

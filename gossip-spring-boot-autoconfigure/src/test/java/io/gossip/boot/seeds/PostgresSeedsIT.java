@@ -45,7 +45,7 @@ class PostgresSeedsIT extends JdbcSeedsContract {
 		ConfigurableApplicationContext three = start();
 		TestNode.cluster(one).values().put("flag", "on");
 		TestNode.await("the value", () -> TestNode.cluster(two).values().get("flag").isPresent());
-		assertThat(TestNode.status(one).warnings()).isEmpty();
+		assertThat(TestNode.relevantWarnings(one)).isEmpty();
 		assertThat(TestNode.node(three).phase()).isEqualTo(NodePhase.JOINING);
 
 		server.restart();

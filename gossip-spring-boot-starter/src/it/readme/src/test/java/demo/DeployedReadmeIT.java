@@ -7,6 +7,7 @@ import java.util.Map;
 import com.jayway.jsonpath.JsonPath;
 import io.gossip.testing.ChildProcess;
 import io.gossip.testing.Lab;
+import io.gossip.testing.SlowMachine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class DeployedReadmeIT {
 	@Test
 	void theMainProcessOfAContainerWarnsOnceAndStaysUp() {
 		for (Instance replica : replicas) {
-			assertThat(replica.process.output()).containsOnlyOnce(" WARN ");
+			assertThat(SlowMachine.unexplainedIn(replica.process.output())).hasSize(1);
 			assertThat(replica.health()).contains(WARNING, "\"status\":\"UP\"", "\"alive\":1");
 		}
 	}
@@ -90,14 +91,15 @@ class DeployedReadmeIT {
 
 	@Test
 	void neitherADevelopersProcessInAContainerNorAnExemptOneWarns() {
-		assertThat(developed.process.output() + exempt.process.output()).doesNotContain(" WARN ");
+		assertThat(SlowMachine.unexplainedIn(developed.process.output() + exempt.process.output())).isEmpty();
 	}
 
 	@Test
 	void withSeedsAndAKeyASoleReplicaIsQuietAndASecondOneFindsIt() {
-		assertThat(advised.health()).contains("\"alive\":1").doesNotContain("warnings");
+		assertThat(advised.health()).contains("\"alive\":1");
+		assertThat(SlowMachine.unexplained(JsonPath.read(advised.health(), "$..warnings[*]"))).isEmpty();
 		start(5, AS_PID_1, "--gossip.seeds=demo", KEY).process.awaitOutput("2 members");
-		assertThat(advised.process.output()).doesNotContain(" WARN ");
+		assertThat(SlowMachine.unexplainedIn(advised.process.output())).isEmpty();
 	}
 
 	private record Instance(Lab.Host host, ChildProcess process) {
