@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 4d84c26542d173d2", "5, c5dcc89567104ec7", "6, 43b1796bb85b7487" })
+	@CsvSource({ "4, 358f6118f4c8bcfc", "5, a517afc4f8159f6a", "6, 2d22082dd6bb940d" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

@@ -1,5 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.gossip.Internal;
@@ -18,6 +20,7 @@ import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.TopicMessage;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -52,6 +55,9 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 
 	/** With more events than this before the refresh, their source must wait. */
 	private static final int MAX_HELD = 10_000;
+
+	/** The same limit as in the node's listener queues. */
+	private static final Duration BLOCKED_AFTER = Duration.ofSeconds(10);
 
 	private final GossipNode node;
 
@@ -231,8 +237,14 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 		/** The thread that publishes the held events. */
 		private @Nullable Thread releaser;
 
+		/** The number of events whose publication has not begun. */
+		private final AtomicInteger waiting = new AtomicInteger();
+
+		private volatile long publishedNanos;
+
 		@Override
 		public void accept(Object event) {
+			this.waiting.incrementAndGet();
 			synchronized (this.held) {
 				if (GossipEventPublisher.this.refreshed.getCount() > 0 && this.held.size() < MAX_HELD) {
 					this.held.add(event);
@@ -244,7 +256,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 				if (!release()) {
 					this.released.await();
 				}
-				multicast(event);
+				publish(event);
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
@@ -265,12 +277,40 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 				this.held.clear();
 			}
 			try {
-				events.forEach(GossipEventPublisher.this::multicast);
+				if (!events.isEmpty()) {
+					this.publishedNanos = GossipEventPublisher.this.node.services().nanoTime();
+					watchRelease(GossipEventPublisher.this.node.services());
+				}
+				events.forEach(this::publish);
 				return true;
 			}
 			finally {
 				this.released.countDown();
 			}
+		}
+
+		private void publish(Object event) {
+			this.publishedNanos = GossipEventPublisher.this.node.services().nanoTime();
+			this.waiting.decrementAndGet();
+			multicast(event);
+		}
+
+		/** The node cannot watch the held events, because they have left its queue. */
+		private void watchRelease(NodeServices services) {
+			services.newTaskQueue().schedule(Duration.ofSeconds(1), () -> {
+				if (this.released.getCount() == 0) {
+					services.warn(toString(), null);
+					return;
+				}
+				if (this.waiting.get() > 0 && services.nanoTime() - this.publishedNanos >= BLOCKED_AFTER.toNanos()) {
+					services.warn(toString(),
+							"A listener for an event from the startup has been running for more than "
+									+ BLOCKED_AFTER.toSeconds()
+									+ " s, and further events wait behind it. Gossip is not affected."
+									+ " Let the listener hand long work to another thread.");
+				}
+				watchRelease(services);
+			});
 		}
 
 	}

@@ -5,15 +5,18 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.diagnostics.Diagnostics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
@@ -70,6 +73,27 @@ class MisbehavingListenersTests {
 	void anExceptionFromAContributorOrAListenerOfTheStartFailsTheStart(Class<?> source) {
 		// Spring would wait in real time for a simulated node to stop.
 		assertThat(catchThrowable(() -> TestNode.run(source, "--gossip.enabled=false"))).hasRootCauseMessage("planted");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 12, 1", "1, 12, 0", "3, 9, 0" })
+	void aListenerThatHoldsUpEventsFromTheStartupIsReported(int events, int secondsEach, int warnings,
+			CapturedOutput output) {
+		ConfigurableApplicationContext first = this.applications.start(Object.class);
+		IntStream.range(0, events).forEach((i) -> put(first, "key" + i));
+		Diagnostics second = this.applications.world().node(1).gossipNode().diagnostics();
+		List<Integer> shown = new ArrayList<>();
+		this.applications.start(TestNode.application(Object.class).listeners((event) -> {
+			if (event instanceof PayloadApplicationEvent<?> ours && ours.getPayload() instanceof ClusterValueChanged) {
+				this.applications.run(secondsEach);
+				shown.add(second.status().warnings().size());
+			}
+		}));
+		this.applications.run(2);
+		assertThat(shown).hasSize(events).containsOnly(warnings);
+		assertThat(output.getAll().lines()).filteredOn((line) -> line.matches(".*WARN.*startup has been running for.*"))
+			.hasSize(warnings);
+		assertThat(second.status().warnings()).isEmpty();
 	}
 
 	private static ApplicationListener<ApplicationEvent> recorder(String name, List<String> seen) {
