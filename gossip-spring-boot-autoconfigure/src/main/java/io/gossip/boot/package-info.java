@@ -12,6 +12,7 @@
  * <pre>
  * gossip.seeds=host-a,host-b:7946
  * gossip.cluster=production
+ * # The name must differ between instances that run at the same time.
  * gossip.node.name=${HOSTNAME}
  * gossip.node.metadata.version=2
  * gossip.transport.port=7946

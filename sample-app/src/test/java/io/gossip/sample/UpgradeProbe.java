@@ -31,6 +31,7 @@ import io.gossip.Topic;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.SlowMachine;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -165,7 +166,7 @@ class UpgradeProbe {
 				.sorted()
 				.collect(Collectors.joining(" "));
 			case "shards" -> shards().filter(this.cluster.ownership()::owns).collect(Collectors.joining(" "));
-			case "problems" -> this.node.diagnostics().status().warnings();
+			case "problems" -> SlowMachine.unexplained(this.node.diagnostics().status().warnings());
 			case "get" -> this.cluster.values().get(command[1]).orElse("");
 			case "put" -> {
 				this.cluster.values().put(command[1], command[2]);

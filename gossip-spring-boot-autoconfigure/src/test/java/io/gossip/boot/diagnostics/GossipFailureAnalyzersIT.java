@@ -6,7 +6,6 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Set;
 
 import io.gossip.NodePhase;
 import io.gossip.boot.GossipConfigCustomizer;

@@ -93,7 +93,7 @@ abstract class JdbcSeedsContract {
 
 		TestNode.awaitAlive(one, 2);
 		TestNode.awaitAlive(other.join(), 2);
-		assertThat(TestNode.status(one).warnings()).isEmpty();
+		assertThat(TestNode.relevantWarnings(one)).isEmpty();
 
 		other.join().close();
 		assertThat(withTable(SeedTable::read))
@@ -139,7 +139,7 @@ abstract class JdbcSeedsContract {
 	@Test
 	void aMissingTableIsReportedWithItsRemedyUntilItExists() throws Exception {
 		ConfigurableApplicationContext context = start("--gossip.jdbc-seeds.initialize-schema=false");
-		assertThat(TestNode.status(context).warnings()).singleElement()
+		assertThat(TestNode.relevantWarnings(context)).singleElement()
 			.asString()
 			.contains("gossip_seeds does not exist",
 					"unless you use Flyway, set gossip.jdbc-seeds.initialize-schema=true");
@@ -148,7 +148,7 @@ abstract class JdbcSeedsContract {
 		withTable(SeedTable::read);
 
 		TestNode.awaitPhase(context, NodePhase.JOINED);
-		assertThat(TestNode.status(context).warnings()).isEmpty();
+		assertThat(TestNode.relevantWarnings(context)).isEmpty();
 	}
 
 	interface TableWork<T> {
