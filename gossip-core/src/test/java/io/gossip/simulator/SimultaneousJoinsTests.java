@@ -36,32 +36,22 @@ class SimultaneousJoinsTests {
 	@ParameterizedTest
 	@CsvSource({ "ONLY_THE_SEED_NODE, 4", "ZONE_CUT_OFF, 10", "FULL_STORE, 10", "LOWEST_LIMIT, 10" })
 	void joinersHaveTheValuesAfterTheirFirstAttemptAndJoinInTime(Obstacle obstacle, int joiners) {
-		for (boolean hasServed : List.of(false, true)) {
-			start(300, 120, obstacle);
-			if (hasServed) {
-				serveOneJoin();
-			}
-			assertThat(rejoin(joiners, obstacle)).as("joiners without the values").isZero();
-		}
+		start(300, 120, obstacle);
+		assertThat(rejoin(joiners, obstacle)).as("joiners without the values").isZero();
 	}
 
-	/**
-	 * The first case needs helpers that sample their table, and the second a seed node
-	 * that does not.
-	 */
 	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "NONE, 10", "ONLY_THE_SEED_NODE, 5" })
-	void largeRecordsDoNotDelayJoinsThroughAFreshSeedNodeUntilTheTimeout(Obstacle obstacle, int joiners) {
+	void largeRecordsDoNotDelayJoinsThroughASeedNodeUntilTheTimeout(Obstacle obstacle, int joiners) {
 		start(200, 4000, obstacle);
 		rejoin(joiners, obstacle);
 	}
 
-	/** Each share that a seed node happens to be asked for prolongs the attempt. */
 	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "850, 1", "850, 2", "1150, 2", "1150, 3", "1150, 4" })
-	void aJoinerThatReachesOnlyTwelveFreshSeedNodesNeedsAtMostHalfOfTheWanTimeout(int metadataBytes, long seed) {
+	void aJoinerThatReachesOnlyTwelveSeedNodesNeedsOneAttemptWithTheWanPreset(int metadataBytes, long seed) {
 		this.world = SimulatedCluster.builder()
 			.nodes(100)
 			.seed(seed)
@@ -76,7 +66,7 @@ class SimultaneousJoinsTests {
 		this.world.partitionPairs(
 				(one, other) -> Math.min(one.index(), other.index()) >= 12 && List.of(one, other).contains(joiner));
 		joiner.start();
-		this.world.run(Duration.ofSeconds(30));
+		this.world.run(Duration.ofSeconds(5));
 		assertThat(joiner.phase()).isEqualTo(NodePhase.JOINED);
 	}
 
@@ -92,7 +82,6 @@ class SimultaneousJoinsTests {
 	@EnumSource
 	void aSeedNodeThatPacesLeavesNoJoinerWithoutValuesOrLate(Obstacle obstacle) {
 		start(1400, 350, obstacle);
-		serveOneJoin();
 		assertThat(rejoin(3, obstacle)).as("joiners without the values").isZero();
 	}
 
@@ -100,7 +89,6 @@ class SimultaneousJoinsTests {
 	@Test
 	void anUpdateSpreadsWhileMostMembersServeShares() {
 		start(1400, 350, Obstacle.NONE);
-		serveOneJoin();
 		this.world.nodes().subList(1375, 1400).forEach(Node::restartElsewhere);
 		this.world.run(Duration.ofMillis(500));
 		Node source = this.world.node(7);
@@ -109,11 +97,6 @@ class SimultaneousJoinsTests {
 		assertThat(this.world.nodes().subList(0, 1375))
 			.filteredOn((node) -> !node.view().find(source.id()).orElseThrow().member().metadata().containsKey("new"))
 			.hasSizeLessThan(14);
-	}
-
-	private void serveOneJoin() {
-		this.world.node(1).restartElsewhere();
-		this.world.run(Duration.ofSeconds(4));
 	}
 
 	private void start(int nodes, int metadataBytes, Obstacle obstacle) {

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.engine;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -99,11 +100,16 @@ public final class PlantedFaults {
 
 	/** Returns an engine that tells a spy of each effect, with its first argument. */
 	public static GossipEngine spiedOn(EngineSetup setup, BiConsumer<String, @Nullable Object> spy) {
+		return intercepted(setup, (proxy, method, arguments) -> {
+			spy.accept(method.getName(), (arguments != null) ? arguments[0] : null);
+			return method.invoke(setup.effects(), arguments);
+		});
+	}
+
+	/** Returns an engine whose effects go to a handler, which may pass them on. */
+	static GossipEngine intercepted(EngineSetup setup, InvocationHandler handler) {
 		Effects effects = (Effects) Proxy.newProxyInstance(Effects.class.getClassLoader(),
-				new Class<?>[] { Effects.class }, (proxy, method, arguments) -> {
-					spy.accept(method.getName(), (arguments != null) ? arguments[0] : null);
-					return method.invoke(setup.effects(), arguments);
-				});
+				new Class<?>[] { Effects.class }, handler);
 		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
 				setup.address(), setup.random(), setup.interner(), effects, setup.counters(), setup.scratch()));
 	}

@@ -84,12 +84,7 @@ class SharedSnapshotTests {
 		Node joiner = this.harness.node("joiner");
 		joinAlone(joiner, seed);
 		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINED);
-		// The joiner asks the first member that it hears, but only the seed of the
-		// cluster has learned that the records are unusually large.
-		Node first = nodes.get(0);
-		this.harness.delivers = (packet) -> !packet.to().equals(joiner.address) || packet.from().equals(first.address)
-				|| bytesTold(first) > 0;
-		joiner.join(first);
+		joiner.join(nodes.get(0));
 		assertThat(this.harness.runUntil(() -> joiner.engine.view().size() > NODES, 60 * EngineHarness.SECOND))
 			.isTrue();
 		return nodes;
@@ -175,14 +170,11 @@ class SharedSnapshotTests {
 		List<Node> nodes = atRest();
 		Node joiner = this.harness.node("joiner");
 		join(joiner, nodes.get(0));
-		// The joiner learns the usual length of a record from the first snapshot that it
-		// sends.
-		this.harness.node("second").join(joiner);
 		this.harness.run(EngineHarness.SECOND);
 		this.harness.sent.clear();
-		Node third = this.harness.node("third");
-		third.join(joiner);
-		assertThat(this.harness.runUntil(() -> third.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
+		Node second = this.harness.node("second");
+		second.join(joiner);
+		assertThat(this.harness.runUntil(() -> second.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
 			.isTrue();
 		assertThat(bytesTold(joiner)).as("the joiner sends only a share, too").isBetween(1, NODES * METADATA_BYTES / 2);
 	}
@@ -237,7 +229,7 @@ class SharedSnapshotTests {
 	}
 
 	@Test
-	void aJoinerThatMissesAShareRequestsTheWholeTableNext() {
+	void aJoinerThatMissesAShareBeginsAnotherAttempt() {
 		TestPeer seed = this.harness.peer("seed");
 		TestPeer silent = this.harness.peer("silent");
 		Node joiner = this.harness.node("joiner");
@@ -253,11 +245,9 @@ class SharedSnapshotTests {
 		assertThat(joiner.engine.nextDeadline()).as("the joiner pauses").isGreaterThan(this.harness.now);
 		seed.hear();
 		this.harness.run(6 * EngineHarness.SECOND);
-		assertThat(seed.hear("join")).first(InstanceOfAssertFactories.STRING).endsWith("count=1]");
-		for (int late = 1; late < 4; late++) {
-			tellShare(joiner, seed, sequence, late, silent);
-		}
-		assertThat(joiner.engine.phase()).as("late shares of an old attempt do not count").isEqualTo(NodePhase.JOINING);
+		assertThat(seed.hear("join")).first(InstanceOfAssertFactories.STRING).endsWith("count=0]");
+		assertThat(joiner.count(Counter.JOIN_ATTEMPTS)).isOne();
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINING);
 	}
 
 	@Test

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
@@ -38,7 +37,7 @@ class SnapshotTests {
 			joiners.add(this.harness.peer((i < 2) ? "fresh" + i : "known"));
 		}
 		for (TestPeer joiner : joiners) {
-			joiner.tellByConnection(seed, joining(joiner));
+			joiner.tellByConnection(seed, joining(joiner, SnapshotShare.ANY));
 		}
 		this.harness.run(20 * EngineHarness.MILLI);
 		assertThat(joiners.get(1).inbox).filteredOn((packet) -> packet.tells("busy"))
@@ -123,7 +122,7 @@ class SnapshotTests {
 		Node seed = seedThatKnows(12, (i) -> 4000, SnapshotTests::withSmallFrames);
 		TestPeer joiner = this.harness.peer("joiner");
 		joiner.metadata.put("k", "v".repeat(4000));
-		joiner.tellByConnection(seed, joining(joiner));
+		joiner.tellByConnection(seed, joining(joiner, SnapshotShare.WHOLE));
 		this.harness.run(2 * EngineHarness.SECOND);
 		List<String> told = joiner.inbox.stream()
 			.filter((packet) -> packet.tells("snapshot"))
@@ -149,36 +148,23 @@ class SnapshotTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "60, 1000, 1", "100, 200, 1", "300, 120, 3", "200, 400, 3", "100, 1100, 1", "200, 4000, 1" })
-	void aFreshSeedSplitsItsTableInThreeUnlessTheClusterIsSmallOrTheFallbackIsCostly(int members, int metadataBytes,
-			int shares) {
+	@CsvSource({ "12, 2000, false", "100, 200, false", "60, 1000, true", "300, 120, true", "200, 4000, true" })
+	void evenAFreshSeedSplitsATableAbove32KilobytesUnlessItIsAskedForAll(int members, int metadataBytes,
+			boolean isSplit) {
 		Node seed = seedAtRest(members, metadataBytes);
 		TestPeer joiner = ask(seed, "joiner", SnapshotShare.ANY);
+		this.harness.run(2 * EngineHarness.SECOND);
 		TestPeer ofAll = ask(seed, "of-all", SnapshotShare.WHOLE);
 		this.harness.run(2 * EngineHarness.SECOND);
-		assertThat(Math.round((float) snapshotBytes(ofAll) / snapshotBytes(joiner))).isEqualTo(shares);
-		assertThat(snapshotBytes(joiner) > members * metadataBytes).as("got the whole table").isEqualTo(shares == 1);
-	}
-
-	/** A sample counts the most that a record can take, which here exceeds 32 KB. */
-	@Test
-	void aSeedThatHasServedASnapshotTrustsItsSizeMoreThanASample() {
-		Node seed = seedAtRest(100, 270);
-		TestPeer first = ask(seed, "first", SnapshotShare.ANY);
-		this.harness.run(EngineHarness.SECOND);
-		TestPeer second = ask(seed, "second", SnapshotShare.ANY);
-		this.harness.run(EngineHarness.SECOND);
-		assertThat(snapshotBytes(first)).isBetween(1, 100 * 270);
-		assertThat(snapshotBytes(second)).isGreaterThan(100 * 270);
+		assertThat(List.of(joiner, ofAll)).allMatch(SnapshotTests::isServed);
+		assertThat(snapshotBytes(ofAll)).isGreaterThan(members * metadataBytes);
+		assertThat(snapshotBytes(joiner) < snapshotBytes(ofAll) / 2).isEqualTo(isSplit);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1000, 350, false", "2500, 350, true", "1000, 1000, false" })
-	void aSeedPacesOnlyALargeTableOfSmallRecordsAndRefusesNoJoinerForIt(int members, int metadataBytes,
-			boolean isPaced) {
+	@CsvSource({ "60, 1000, false", "2500, 350, true", "1000, 1500, true" })
+	void aSeedOfALargeClusterPacesOneJoinerAndRefusesNoOtherForIt(int members, int metadataBytes, boolean isPaced) {
 		Node seed = seedAtRest(members, metadataBytes);
-		ask(seed, "earlier", SnapshotShare.ANY);
-		this.harness.run(EngineHarness.SECOND);
 		TestPeer first = ask(seed, "first", SnapshotShare.ANY);
 		this.harness.run(10 * EngineHarness.MILLI);
 		List<TestPeer> further = List.of(ask(seed, "second", SnapshotShare.ANY), ask(seed, "third", SnapshotShare.ANY));
@@ -191,8 +177,8 @@ class SnapshotTests {
 
 	/** The helper has yet to spread all the records, which uses up its budget. */
 	@ParameterizedTest
-	@CsvSource({ "2500, 350, true", "1000, 900, false" })
-	void aShareOfManySmallRecordsDisplacesUpdatesForAWhile(int members, int metadataBytes, boolean displaces) {
+	@CsvSource({ "2500, 350, true", "1030, 900, true", "1000, 900, false" })
+	void aShareDisplacesUpdatesForAWhileFrom1024MembersOn(int members, int metadataBytes, boolean displaces) {
 		Node helper = seedAtRest(members, metadataBytes);
 		this.harness.run(EngineHarness.SECOND);
 		int before = bytesOfUpdatesInASecond(helper);
@@ -215,17 +201,28 @@ class SnapshotTests {
 	}
 
 	@Test
-	void joinersThatFallBackToTheWholeTableWaitUpToThreeSecondsAndHoldUpNoOthers() {
-		Node seed = seedAtRest(100, 3000);
-		List<TestPeer> joiners = IntStream.range(0, 6)
-			.mapToObj((i) -> ask(seed, "joiner" + i, SnapshotShare.WHOLE))
-			.toList();
-		TestPeer other = ask(seed, "other", SnapshotShare.ANY);
-		this.harness.run(700 * EngineHarness.MILLI);
-		assertThat(isServed(other)).isTrue();
-		this.harness.run(2400 * EngineHarness.MILLI);
-		assertThat(joiners.subList(0, 4)).allMatch(SnapshotTests::isServed);
-		assertThat(joiners.get(5).inbox).anyMatch((packet) -> packet.tells("busy"));
+	void aSeedSendsFurtherSharesUnpacedAtTheRateOfOneTablePerSecond() {
+		Node seed = seedAtRest(500, 4000);
+		long startNanos = this.harness.now;
+		for (int i = 0; i < 16; i++) {
+			TestPeer joiner = ask(seed, "joiner" + i, new SnapshotShare(i, 16));
+			assertThat(this.harness.runUntil(() -> isServed(joiner), EngineHarness.SECOND)).isTrue();
+		}
+		assertThat(this.harness.now - startNanos).isBetween(EngineHarness.SECOND / 2, EngineHarness.SECOND);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "true, false", "false, true" })
+	void aNodeThatIsStillJoiningRefusesEveryShareAndNamesNobody(boolean isReferred, boolean hasSameView) {
+		Node joining = this.harness.node("joining");
+		joining.join(List.of(this.harness.nextAddress()));
+		this.harness.peer("member").introduce(joining);
+		TestPeer asker = this.harness.peer("asker");
+		asker.tellByConnection(joining, (packet) -> {
+			packet.viewHash(hasSameView ? joining.engine.viewHash() : 1);
+			packet.join(5, isReferred, 1, new SnapshotShare(1, 4));
+		});
+		assertThat(asker.hear()).contains("busy 5").noneMatch((line) -> line.matches("(snapshot|record) .*"));
 	}
 
 	/** Returns a seed node that has served nobody, in a cluster that formed long ago. */
@@ -242,10 +239,7 @@ class SnapshotTests {
 
 	private TestPeer ask(Node seed, String name, SnapshotShare share) {
 		TestPeer joiner = this.harness.peer(name);
-		joiner.tellByConnection(seed, (packet) -> {
-			packet.join(5, false, 1, share);
-			joiner.record(packet);
-		});
+		joiner.tellByConnection(seed, joining(joiner, share));
 		return joiner;
 	}
 
@@ -280,9 +274,9 @@ class SnapshotTests {
 		return config.set(AdvancedSettings.MAX_FRAME_SIZE, 24 * 1024);
 	}
 
-	private static Consumer<PacketEncoder> joining(TestPeer joiner) {
+	private static Consumer<PacketEncoder> joining(TestPeer joiner, SnapshotShare share) {
 		return (packet) -> {
-			packet.join(5, false, 1, SnapshotShare.ANY);
+			packet.join(5, false, 1, share);
 			joiner.record(packet);
 		};
 	}
