@@ -182,17 +182,18 @@ class RepairScaleTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void theMissionScenarioStaysWithinItsLimits(int seed) throws IOException {
-		checkMission(Reports.simulate(MISSION + " --seed " + seed), seed, MAX_BYTES);
+		checkMission(seed);
 	}
 
-	/** One member exceeds the goal at the heal, as {@code benchmarks.md} explains. */
-	@PinnedSeeds("A known miss")
+	/** At the heal, many members ping an earlier start of one that has restarted. */
+	@PinnedSeeds("It exceeded the goal while those acks were charged to no budget")
 	@Test
-	void theMissionThatMissesTheGoalForTrafficGetsNoWorse() throws IOException {
-		checkMission(Reports.measure(MISSION + " --seed 717026"), 717_026, 53_000);
+	void theMissionStaysWithinItsLimitsDespiteABurstOfStalePings() throws IOException {
+		checkMission(717_026);
 	}
 
-	private static void checkMission(String json, int seed, int maxBytes) throws IOException {
+	private static void checkMission(int seed) throws IOException {
+		String json = Reports.simulate(MISSION + " --seed " + seed);
 		double news = Reports.figure(json, "spread99Millis.max") / 1000;
 		double deaths = Reports.figure(json, "deathsOfHealthy");
 		double bytes = Reports.figure(json, "bytesInOneSecondMax");
@@ -204,7 +205,7 @@ class RepairScaleTests {
 		assertThat(deaths).isZero();
 		assertThat(news).isLessThanOrEqualTo(10);
 		assertThat(heal).isLessThanOrEqualTo(30);
-		assertThat(bytes).isLessThanOrEqualTo(maxBytes);
+		assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
 	}
 
 	@ParameterizedTest

@@ -2,11 +2,13 @@ package io.gossip.internal.protocol.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
@@ -14,6 +16,8 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +38,13 @@ class StaleInstanceResponderTests {
 			.toList());
 	}
 
+	private static int bytesOfUpdates(Node node) {
+		return node.sent()
+			.stream()
+			.mapToInt((each) -> (each.trafficClass() == TrafficClass.RUMOR) ? each.bytes().length : 0)
+			.sum();
+	}
+
 	private Node restart(Node node, int startId) {
 		this.harness.crash(node);
 		return this.harness.node(node.engine.self().name(), node.address, startId, ENCRYPTED);
@@ -42,7 +53,7 @@ class StaleInstanceResponderTests {
 	@Test
 	void aRestartedNodeBelievesNoRepeatedDatagramAndAnswersOnlyPings() {
 		List<Node> cluster = new ArrayList<>(this.harness.cluster(5, ENCRYPTED));
-		cluster.get(1).engine.updateMetadata(this.harness.now, new java.util.TreeMap<>(java.util.Map.of("k", "v")));
+		cluster.get(1).engine.updateMetadata(this.harness.now, new java.util.TreeMap<>(Map.of("k", "v")));
 		this.harness.run(10 * EngineHarness.SECOND);
 		List<EngineHarness.Packet> captured = datagramsTo(cluster.get(4));
 		Node restarted = restart(cluster.get(4), 4711);
@@ -66,6 +77,35 @@ class StaleInstanceResponderTests {
 			pings += answers.size();
 		}
 		assertThat(pings).isPositive();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 0.35, 0.65", "false, 0.85, 1.15" })
+	void acksForAnEarlierStartDisplaceUpToHalfOfTheUpdatesUnlikeThoseToAStranger(boolean isStale, double min,
+			double max) {
+		Node node = this.harness
+			.cluster(1, (config) -> ENCRYPTED.apply(config).set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 8192))
+			.get(0);
+		for (int i = 0; i < 500; i++) {
+			TestPeer member = this.harness.peer("member" + i);
+			member.metadata.put("k", "v".repeat(400));
+			member.tell(node, (packet) -> member.record(packet, 60_000));
+		}
+		this.harness.run(3 * EngineHarness.SECOND);
+		TestPeer stranger = this.harness.peer("stranger");
+		byte[] ping = stranger.packet(node.id().value(), (packet) -> {
+			packet.receiver(node.engine.self().startId() + (isStale ? 1 : 0));
+			packet.ping(1);
+		});
+		long before = bytesOfUpdates(node);
+		this.harness.run(10 * EngineHarness.SECOND);
+		long usual = bytesOfUpdates(node) - before;
+		for (int i = 0; i < 2000; i++) {
+			stranger.deliver(node, ping, false);
+			this.harness.run(5 * EngineHarness.MILLI);
+		}
+		assertThat((bytesOfUpdates(node) - before - usual) / (double) usual).isBetween(min, max);
+		assertThat(stranger.hear("ack")).hasSize(2000);
 	}
 
 	@Test
