@@ -75,11 +75,9 @@ public final class AdvancedSettings {
 
 	/**
 	 * Maximum bytes per second that this node sends to joining nodes. If the member table
-	 * is larger, the limit rises to its size. Joiners that fall back to the whole table
-	 * get as much again. A seed node that estimates a table of small records at 512 KB or
-	 * more paces one joiner at a time far below this limit, which can delay that join by
-	 * about a second. Large metadata, many cluster values and mass starts still exceed
-	 * the goal of 50 KB per second.
+	 * is larger, the limit rises to its size. Among more than 64 members, a single join
+	 * normally stays far below this limit, because the table comes in paced shares from
+	 * many members.
 	 */
 	public static final Setting<Integer> MAX_SNAPSHOT_TRAFFIC = add(
 			Setting.size("advanced.join.max-snapshot-traffic-per-second", 512 * 1024, 64 * 1024, 1 << 30));
