@@ -277,7 +277,6 @@ class FiguresTests {
 		run(60);
 		assertThat(number("/queues/broadcasts")).isZero();
 		assertThat(meter("messages.duplicate")).isPositive();
-		assertThat(meter("updates", "source", "anti-entropy")).isPositive();
 		for (int i = 0; i < 30; i++) {
 			this.world.addNode().start();
 		}
@@ -286,6 +285,15 @@ class FiguresTests {
 		assertBudget(1, "message", AdvancedSettings.MESSAGES_FACTOR * 2048, "message-budget");
 		assertBudget(2, "bulk", 1024, "bulk-budget");
 		assertBudget(3, "snapshot", 65_536, "snapshots-limit");
+	}
+
+	@Test
+	void anUpdateThatNobodyGossipsArrivesByAntiEntropy() {
+		start(3, Simulation.builder().configure((node, config) -> config.set(AdvancedSettings.MAX_SENDS, 0)));
+		double before = meter("updates", "source", "anti-entropy");
+		node(1).cluster().putMetadata("note", "x");
+		run(60);
+		assertThat(meter("updates", "source", "anti-entropy")).isGreaterThan(before);
 	}
 
 	private void assertBudget(int index, String traffic, long bytesPerSecond, String reason) {
