@@ -284,7 +284,7 @@ class EngineParts implements ProbeActions {
 
 	private SnapshotServer snapshots(RandomMembers randomMembers) {
 		return new SnapshotServer(this.node, this.table, randomMembers, this.budgets, this.outbox, this.syncs,
-				this.valueSync::sendAll);
+				this.valueSync::sendAll, this.join);
 	}
 
 	private SyncSchedule syncs(RandomMembers randomMembers) {

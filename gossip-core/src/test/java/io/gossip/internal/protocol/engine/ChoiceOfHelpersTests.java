@@ -123,6 +123,36 @@ class ChoiceOfHelpersTests {
 		assertJoinedAtTheFirstAttempt();
 	}
 
+	/** Each share arrives just after its attempt has failed. */
+	@Test
+	void aJoinerOnABadLinkKeepsItsSharesAcrossFailedAttempts() {
+		int sequence = start(3).sequence;
+		for (int share = 0; share < SHARES; share++) {
+			this.harness.run(3100 * EngineHarness.MILLI);
+			assertThat(this.joiner.count(Counter.JOIN_ATTEMPTS)).isEqualTo(share + 1);
+			answer(new Request(this.seed, sequence, false, share));
+		}
+		assertThat(this.joiner.engine.phase()).isEqualTo(NodePhase.JOINED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, SHARES })
+	void aRestartedSoleSeedServesNobodyUntilItHasAllItsShares(int count) {
+		this.joiner = this.harness.cluster(1, (config) -> config).get(0);
+		this.seed.introduce(this.joiner);
+		this.joiner.engine.catchUp(this.harness.now);
+		int sequence = requestsWithin(5).get(0).sequence;
+		TestPeer asker = this.harness.peer("asker");
+		for (int share = 0; share < SHARES; share++) {
+			answer(new Request(this.seed, sequence, false, share));
+			asker.tellByConnection(this.joiner, (packet) -> {
+				packet.join(5, false, 1, new SnapshotShare(0, count));
+				asker.record(packet);
+			});
+			assertThat(asker.hear((share < SHARES - 1) ? "busy" : "snapshot")).hasSize(1);
+		}
+	}
+
 	private void assertJoinedAtTheFirstAttempt() {
 		assertThat(this.joiner.count(Counter.JOIN_ATTEMPTS)).as("failed attempts").isZero();
 		assertThat(this.joiner.engine.phase()).isEqualTo(NodePhase.JOINED);
