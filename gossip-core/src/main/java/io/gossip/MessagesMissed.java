@@ -81,9 +81,9 @@ public final class MessagesMissed {
 		 * A member may have published behind a network partition. While a failed member
 		 * is not known to have ended, this is reported after 30 seconds and whenever its
 		 * absence has doubled, for a day. An unreachable zone is reported within seconds,
-		 * and then at the same intervals. It is also reported when a silent member is
-		 * restarted, when members or zones return, and after this node has stalled for 20
-		 * seconds or more.
+		 * and then at the same intervals. It is also reported when a later process takes
+		 * the name or address of a silent member, which ends the repetition, when members
+		 * or zones return, and after this node has stalled for 20 seconds or more.
 		 */
 		PARTITION,
 

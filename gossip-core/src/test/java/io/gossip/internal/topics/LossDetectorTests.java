@@ -3,6 +3,7 @@ package io.gossip.internal.topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.gossip.ClusterEvent;
@@ -12,6 +13,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeEvent;
+import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.support.Scheduler;
@@ -20,6 +22,7 @@ import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +35,13 @@ class LossDetectorTests {
 	/** A member that the topic does not concern. */
 	private static final Member OUTSIDER = Member.of("quotes-1", "10.0.0.3:7946");
 
+	/** These start times are too recent for a member to have been out of sight. */
+	private static final Member HUNG = atReusedAddress("orders-3", "2100-01-01T00:00:10Z");
+
+	private static final Member SUCCESSOR = atReusedAddress("orders-4", "2100-01-01T00:00:20Z");
+
+	private final List<Member> members = new ArrayList<>(List.of(SECOND, OUTSIDER));
+
 	private final VirtualTime time = new VirtualTime();
 
 	private final List<Long> secondsOfReports = new ArrayList<>();
@@ -39,6 +49,8 @@ class LossDetectorTests {
 	private final LossDetector detector;
 
 	private int audienceTests;
+
+	private int viewReads;
 
 	LossDetectorTests() {
 		Scheduler scheduler = this.time.newScheduler();
@@ -50,8 +62,18 @@ class LossDetectorTests {
 		long startNanos = scheduler.nanoTime();
 		channel.subscribe(
 				(missed) -> this.secondsOfReports.add(Duration.ofNanos(scheduler.nanoTime() - startNanos).toSeconds()));
-		this.detector = new LossDetector(scheduler, List.of(channel), () -> ClusterView
-			.of(new MemberStatus(SECOND, MemberState.ALIVE, 1), new MemberStatus(OUTSIDER, MemberState.ALIVE, 1)));
+		this.detector = new LossDetector(scheduler, List.of(channel), this::view);
+	}
+
+	private ClusterView view() {
+		this.viewReads++;
+		return ClusterView.of(this.members.stream()
+			.map((member) -> new MemberStatus(member, MemberState.ALIVE, 1))
+			.toArray(MemberStatus[]::new));
+	}
+
+	private static Member atReusedAddress(String name, String started) {
+		return Member.of(name, "10.0.0.9:7946", Map.of(ServiceMetadata.STARTED, started));
 	}
 
 	/** Plays events from second 0 on, and then waits for three days. */
@@ -107,6 +129,64 @@ class LossDetectorTests {
 		zone.forEach((member) -> this.detector.onEvent(back(member)));
 		assertThat(this.audienceTests).isLessThan(4 * zone.size());
 		assertThat(secondsOfReports(1, silent(PUBLISHER), silent(OUTSIDER), back(OUTSIDER))).startsWith(0L, 5L);
+	}
+
+	@Test
+	void aSilentMemberIsReportedOnceMoreWhenALaterOneHasItsAddress() {
+		assertThat(secondsOfReports(40, silent(HUNG), back(SUCCESSOR), silent(OUTSIDER), back(OUTSIDER)))
+			.containsExactly(0L, 33L, 43L);
+	}
+
+	@Test
+	void aSuccessorMayJoinBeforeItsPredecessorHasFailed() {
+		this.members.add(SUCCESSOR);
+		assertThat(secondsOfReports(10, back(SUCCESSOR), silent(HUNG))).containsExactly(10L, 16L);
+	}
+
+	@Test
+	void aSuccessorMayBeAKnownMemberOfAnotherService() {
+		Member moved = atReusedAddress(OUTSIDER.name(), "2100-01-01T00:00:20Z");
+		assertThat(secondsOfReports(10, silent(HUNG), new MemberEvent.Updated(moved, 2, OUTSIDER))).containsExactly(0L,
+				13L);
+	}
+
+	@Test
+	void aSuccessorEndsTheReportsAboutAllItsPredecessors() {
+		Member third = atReusedAddress("orders-5", "2100-01-01T00:00:30Z");
+		assertThat(secondsOfReports(10, silent(SUCCESSOR), silent(HUNG), back(third))).containsExactly(0L, 10L, 23L);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2100-01-01T00:00:09Z", "2100-01-01T00:00:10Z", "unknown" })
+	void aMemberThatIsNotKnownToHaveStartedLaterIsNoSuccessor(String started) {
+		Member other = atReusedAddress("orders-4", started);
+		this.members.add(other);
+		assertThat(secondsOfReports(10, silent(HUNG), back(other))).hasSize(14);
+	}
+
+	@Test
+	void aLaterMemberOnAnotherPortIsNoSuccessor() {
+		Member other = Member.of("orders-4", "10.0.0.9:7947", SUCCESSOR.metadata());
+		this.members.add(other);
+		assertThat(secondsOfReports(10, silent(HUNG), back(other))).hasSize(14);
+	}
+
+	@Test
+	void aMemberThatReturnsAlthoughItHadASuccessorIsReported() {
+		assertThat(secondsOfReports(10, silent(HUNG), back(SUCCESSOR), back(HUNG))).containsExactly(0L, 13L, 23L);
+	}
+
+	@Test
+	void theSuccessorOfAMemberThatIsNoLongerSilentCausesNoReport() {
+		assertThat(secondsOfReports(10, silent(HUNG), back(HUNG), killed(HUNG), back(SUCCESSOR))).containsExactly(0L,
+				13L, 20L);
+	}
+
+	@Test
+	void membersThatFailTogetherShareOneSearchOfTheView() {
+		this.viewReads = 0;
+		secondsOfReports(1, silent(PUBLISHER), silent(HUNG), silent(OUTSIDER));
+		assertThat(this.viewReads).isOne();
 	}
 
 	@Test

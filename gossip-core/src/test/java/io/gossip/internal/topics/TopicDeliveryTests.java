@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -180,6 +181,24 @@ class TopicDeliveryTests {
 		this.world.node(1).start();
 		run(10);
 		assertThat(this.missed).extracting(MessagesMissed::cause).containsExactly(MessagesMissed.Cause.PARTITION);
+	}
+
+	/** After two seconds, the successor itself still learns of the old member. */
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 40 })
+	void aSilentMemberIsNoLongerReportedOnceItsSuccessorHasItsAddress(int silentSeconds) {
+		start(3, 0, GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10)).build());
+		this.world.node(1).vanish();
+		run(silentSeconds);
+		this.missed.clear();
+		this.world.addNode();
+		topic(3).onMissed(this.missed::add);
+		this.world.node(3).restartAt(this.world.node(1));
+		run(30);
+		assertThat(this.missed).extracting(MessagesMissed::cause).contains(MessagesMissed.Cause.PARTITION);
+		this.missed.clear();
+		run(600);
+		assertThat(this.missed).isEmpty();
 	}
 
 	@Test
