@@ -8,7 +8,8 @@ gossip:
     state-directory: target/state-of-production
   transport:
     port: 7999
-    advertise-address: 192.0.2.1
+    advertise-address: ${pod-address}
+    advertise-port: 7999
   security:
     key: ${cluster-secret}
     accept-plaintext: true

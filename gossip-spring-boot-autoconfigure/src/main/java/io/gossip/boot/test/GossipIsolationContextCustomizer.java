@@ -29,7 +29,8 @@ final class GossipIsolationContextCustomizer implements ContextCustomizer {
 	private static final String SOURCE_NAME = "gossipTestIsolation";
 
 	private static final Map<String, Object> ISOLATION = Map.of("gossip.transport.port", "0",
-			"gossip.transport.bind-address", "127.0.0.1", "gossip.seeds", "", "gossip.jdbc-seeds.enabled", "false",
+			"gossip.transport.bind-address", "127.0.0.1", "gossip.transport.advertise-address", "",
+			"gossip.transport.advertise-port", "0", "gossip.seeds", "", "gossip.jdbc-seeds.enabled", "false",
 			"gossip.node.state-directory", "", "gossip.ownership.quorum", "1", "gossip.security.allow-unencrypted",
 			"true");
 

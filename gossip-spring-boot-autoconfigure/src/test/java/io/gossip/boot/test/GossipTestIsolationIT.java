@@ -29,8 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the isolation of test nodes from a real cluster. The profile "production" has
- * settings as in a real {@code application.yml}: a fixed port, seeds, and a key whose
- * placeholder is not set.
+ * settings as in a real {@code application.yml}: a fixed port, seeds, and a key and an
+ * advertised address whose placeholders are not set.
  */
 class GossipTestIsolationIT {
 
@@ -54,8 +54,8 @@ class GossipTestIsolationIT {
 		}
 
 		@Test
-		void needsNoKeyForTheAdvertisedAddressOfTheApplication(@Autowired GossipNode node) {
-			assertThat(node.config().get(Settings.ADVERTISE_ADDRESS)).isEqualTo("192.0.2.1");
+		void needsNeitherTheKeyNorTheAdvertisedAddressOfTheApplication(@Autowired GossipNode node) {
+			assertThat(node.cluster().localMember().address().host()).isEqualTo("127.0.0.1");
 			assertThat(node.config().isEncrypted()).isFalse();
 			assertThat(node.awaitJoined(Duration.ofSeconds(30))).isTrue();
 		}
@@ -84,13 +84,19 @@ class GossipTestIsolationIT {
 
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
-	@TestPropertySource(properties = "gossip.seeds=127.0.0.1:2")
+	@TestPropertySource(properties = { "gossip.seeds=127.0.0.1:2", "gossip.transport.advertise-address=192.0.2.1" })
 	@ActiveProfiles("production")
 	class ATestWithAPropertySource {
 
 		@Test
 		void getsIt(@Autowired SeedProvider seeds) {
 			assertThat(seeds.seeds()).containsExactly("127.0.0.1:2");
+		}
+
+		@Test
+		void needsNoKeyForAnAdvertisedAddressOfItsOwn(@Autowired GossipNode node) {
+			assertThat(node.cluster().localMember().address().host()).isEqualTo("192.0.2.1");
+			assertThat(node.config().isEncrypted()).isFalse();
 		}
 
 	}
@@ -121,7 +127,8 @@ class GossipTestIsolationIT {
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
 			properties = { "gossip.test.isolated=false", "gossip.transport.bind-address=127.0.0.1",
-					"gossip.transport.port=0", "gossip.node.state-directory=", "cluster-secret=" + KEY })
+					"gossip.transport.port=0", "gossip.node.state-directory=", "cluster-secret=" + KEY,
+					"pod-address=127.0.0.1" })
 	@ActiveProfiles("production")
 	class ATestThatIsNotIsolated {
 
