@@ -13,7 +13,7 @@
  * gossip.seeds=host-a,host-b:7946
  * gossip.cluster=production
  * # The name must differ between instances that run at the same time.
- * gossip.node.name=${HOSTNAME}
+ * gossip.node.name=orders-${HOSTNAME}
  * gossip.node.metadata.version=2
  * gossip.transport.port=7946
  * gossip.security.key=${CLUSTER_KEY}

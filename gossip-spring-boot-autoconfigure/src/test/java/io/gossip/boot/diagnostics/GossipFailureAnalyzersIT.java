@@ -177,7 +177,7 @@ class GossipFailureAnalyzersIT {
 						.close());
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("The gossip node was rejected. The name 'same' is taken in cluster 'default'")
-				.contains("Give each instance a 'gossip.node.name' of its own");
+				.contains("Give each instance a 'gossip.node.name' of its own", "gossip.node.name=orders-${HOSTNAME}");
 		}
 	}
 
