@@ -67,6 +67,7 @@
 						<configuration>
 							<excludes>
 								<exclude>**/WorkerTests.java</exclude>
+								<exclude>tasks/*</exclude>
 								<exclude>**/*$*</exclude>
 							</excludes>
 						</configuration>
@@ -81,6 +82,17 @@
 							<environmentVariables>
 								<GOSSIP_SECURITY_KEY>QSBrZXkgZm9yIHRoaXMgdGVzdCBvbmx5OiA3UXojJTk=</GOSSIP_SECURITY_KEY>
 							</environmentVariables>
+						</configuration>
+					</execution>
+					<!-- The simulated application reads deployed.yml as its application.yml. -->
+					<execution>
+						<id>simulated</id>
+						<goals>
+							<goal>test</goal>
+						</goals>
+						<configuration>
+							<test>TaskReleaseTests</test>
+							<argLine>-XX:TieredStopAtLevel=1 -Dspring.config.name=deployed</argLine>
 						</configuration>
 					</execution>
 				</executions>

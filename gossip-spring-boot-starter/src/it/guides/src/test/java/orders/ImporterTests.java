@@ -1,14 +1,12 @@
 package orders;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
-import io.gossip.MemberEvent;
 import io.gossip.Topic;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
@@ -24,12 +22,7 @@ class ImporterTests {
 
 	@Test
 	void anotherInstanceTakesOverAfterACrashAndSaysSo() {
-		// docs: Simulation world
-	}
-
-	@Test
-	void aSubscriberLearnsOfACrash() {
-		// docs: Simulation simulation
+		// docs: List<Importer>
 	}
 
 	// docs: class Importer
