@@ -3,6 +3,7 @@ spring:
   application.name: orders
   datasource:
     url: ${DATABASE_URL}
+    driver-class-name: org.postgresql.Driver
     password: ${DATABASE_PASSWORD}
 server:
   address: 127.0.0.1
