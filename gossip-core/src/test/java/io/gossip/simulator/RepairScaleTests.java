@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import io.gossip.MemberEvent;
@@ -21,9 +20,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
-import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -181,24 +178,14 @@ class RepairScaleTests {
 	}
 
 	/** With 717026, many members ping an earlier start of one member at the heal. */
-	static LongStream missionSeeds() {
-		return LongStream.concat(ScaleRuns.seeds(2, 5), LongStream.of(717_026));
+	static IntStream missionSeeds() {
+		return IntStream.concat(seeds(), IntStream.of(717_026));
 	}
 
 	@ParameterizedTest
 	@MethodSource("missionSeeds")
-	void theMissionScenarioStaysWithinItsLimits(long seed) throws IOException {
-		checkMission(Reports.simulate(MISSION + " --seed " + seed), (int) seed, MAX_BYTES);
-	}
-
-	/** Four joiners meet at one seed node, as {@code benchmarks.md} explains. */
-	@PinnedSeeds("A known miss")
-	@Test
-	void theMissionThatMissesTheGoalForTrafficGetsNoWorse() throws IOException {
-		checkMission(Reports.measure(MISSION + " --seed 1"), 1, 78_000);
-	}
-
-	private static void checkMission(String json, int seed, int maxBytes) throws IOException {
+	void theMissionScenarioStaysWithinItsLimits(int seed) throws IOException {
+		String json = Reports.simulate(MISSION + " --seed " + seed);
 		double news = Reports.figure(json, "spread99Millis.max") / 1000;
 		double deaths = Reports.figure(json, "deathsOfHealthy");
 		double bytes = Reports.figure(json, "bytesInOneSecondMax");
@@ -210,7 +197,7 @@ class RepairScaleTests {
 		assertThat(deaths).isZero();
 		assertThat(news).isLessThanOrEqualTo(10);
 		assertThat(heal).isLessThanOrEqualTo(30);
-		assertThat(bytes).isLessThanOrEqualTo(maxBytes);
+		assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
 	}
 
 	@ParameterizedTest

@@ -32,6 +32,19 @@ class SimultaneousJoinsTests {
 
 	private SimulatedCluster world;
 
+	@Test
+	void theOnlySeedNodeOfTenJoinersStaysBelow50KilobytesPerSecond() {
+		start(200, 120, Obstacle.NONE);
+		assertThat(rejoin(10, Obstacle.NONE)).as("joiners without the values").isZero();
+		assertThat(this.world.statistics().bursts().max(0)).isLessThan(50_000);
+	}
+
+	@Test
+	void joinersThatReachOnlyTheirSeedNodeGetTheValuesAlthoughItRefersThem() {
+		start(200, 120, Obstacle.ONLY_THE_SEED_NODE);
+		assertThat(rejoin(6, Obstacle.ONLY_THE_SEED_NODE)).as("joiners without the values").isZero();
+	}
+
 	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "ONLY_THE_SEED_NODE, 4", "ZONE_CUT_OFF, 10", "FULL_STORE, 10", "LOWEST_LIMIT, 10" })

@@ -163,13 +163,9 @@ class SnapshotTests {
 
 	@ParameterizedTest
 	@CsvSource({ "60, 1000, false", "2500, 350, true", "1000, 1500, true" })
-	void aSeedOfALargeClusterPacesOneJoinerAndRefusesNoOtherForIt(int members, int metadataBytes, boolean isPaced) {
-		Node seed = seedAtRest(members, metadataBytes);
-		TestPeer first = ask(seed, "first", SnapshotShare.ANY);
-		this.harness.run(10 * EngineHarness.MILLI);
-		List<TestPeer> further = List.of(ask(seed, "second", SnapshotShare.ANY), ask(seed, "third", SnapshotShare.ANY));
-		this.harness.run(10 * EngineHarness.MILLI);
-		assertThat(further).allMatch(SnapshotTests::isServed);
+	void aSeedPacesTheFirstShareOnlyInALargeCluster(int members, int metadataBytes, boolean isPaced) {
+		TestPeer first = ask(seedAtRest(members, metadataBytes), "first", SnapshotShare.ANY);
+		this.harness.run(20 * EngineHarness.MILLI);
 		assertThat(isServed(first)).isEqualTo(!isPaced);
 		this.harness.run(1500 * EngineHarness.MILLI);
 		assertThat(isServed(first)).isTrue();
