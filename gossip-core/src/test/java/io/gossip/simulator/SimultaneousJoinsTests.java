@@ -10,6 +10,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Preset;
 import io.gossip.config.Settings;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
@@ -42,7 +43,8 @@ class SimultaneousJoinsTests {
 	@Test
 	void joinersThatReachOnlyTheirSeedNodeGetTheValuesAlthoughItRefersThem() {
 		start(200, 120, Obstacle.ONLY_THE_SEED_NODE);
-		assertThat(rejoin(6, Obstacle.ONLY_THE_SEED_NODE)).as("joiners without the values").isZero();
+		assertThat(rejoin(4, Obstacle.ONLY_THE_SEED_NODE)).as("joiners without the values").isZero();
+		assertThat(this.world.node(0).counters().drops(DropReason.SNAPSHOTS_LIMIT)).as("referrals").isPositive();
 	}
 
 	@Tag("slow")
@@ -53,12 +55,13 @@ class SimultaneousJoinsTests {
 		assertThat(rejoin(joiners, obstacle)).as("joiners without the values").isZero();
 	}
 
+	/** Joiners that reach nobody else take turns, and need most of that time. */
 	@Tag("slow")
 	@ParameterizedTest
-	@CsvSource({ "NONE, 10", "ONLY_THE_SEED_NODE, 5" })
-	void largeRecordsDoNotDelayJoinsThroughASeedNodeUntilTheTimeout(Obstacle obstacle, int joiners) {
+	@CsvSource({ "NONE, 10, 15", "ONLY_THE_SEED_NODE, 5, 20" })
+	void largeRecordsDoNotDelayJoinsThroughASeedNodeUntilTheTimeout(Obstacle obstacle, int joiners, int seconds) {
 		start(200, 4000, obstacle);
-		rejoin(joiners, obstacle);
+		assertThat(rejoin(joiners, obstacle, Duration.ofSeconds(seconds))).as("joiners without the values").isZero();
 	}
 
 	@Tag("slow")
@@ -132,11 +135,15 @@ class SimultaneousJoinsTests {
 		this.world.run(Duration.ofSeconds(10));
 	}
 
+	private int rejoin(int count, Obstacle obstacle) {
+		return rejoin(count, obstacle, LIMIT);
+	}
+
 	/**
 	 * Asserts that all join in time, and returns how many lacked values when their
 	 * application would have stopped waiting.
 	 */
-	private int rejoin(int count, Obstacle obstacle) {
+	private int rejoin(int count, Obstacle obstacle, Duration limit) {
 		Node seed = this.world.node(0);
 		List<Node> joiners = this.world.zone(0).subList(2, 2 + count);
 		if (obstacle == Obstacle.ZONE_CUT_OFF) {
@@ -152,7 +159,7 @@ class SimultaneousJoinsTests {
 		List<Node> waiting = new ArrayList<>(joiners);
 		int withoutValues = 0;
 		while (joiners.stream().anyMatch((joiner) -> joiner.phase() != NodePhase.JOINED)) {
-			assertThat(this.world.now().minus(start)).isLessThan(LIMIT);
+			assertThat(this.world.now().minus(start)).isLessThan(limit);
 			this.world.run(Duration.ofMillis(20));
 			for (Node joiner : joiners) {
 				boolean hasAttempted = joiner.phase() == NodePhase.JOINED || joiner.engine().hasTriedAllSeeds();
