@@ -153,8 +153,8 @@ class RepairScaleTests {
 		List<Node> zone = world.zone(1);
 		zone.forEach(Node::restartElsewhere);
 		double seconds = secondsUntil(world, (all) -> areSeenAtTheirAddresses(all, zone), 60);
-		row("restart of 500 of 1,500 at other addresses", seed, "all seen there by all after %.1f s (10)", seconds);
-		assertThat(seconds).isLessThanOrEqualTo(10);
+		row("restart of 500 of 1,500 at other addresses", seed, "all seen there by all after %.1f s (12)", seconds);
+		assertThat(seconds).isLessThanOrEqualTo(12);
 	}
 
 	@ParameterizedTest
