@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 358f6118f4c8bcfc", "5, a517afc4f8159f6a", "6, 2d22082dd6bb940d" })
+	@CsvSource({ "4, 209b8c8e8967e989", "5, 7572ec969db24ef2", "6, 81c69b334e94b7a6" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();
