@@ -1,5 +1,6 @@
 package io.gossip;
 
+import java.time.Duration;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,13 @@ class MemberEventTests {
 
 	private static String describe(Member before, Member after) {
 		return new MemberEvent.Updated(after, 1, before).toString();
+	}
+
+	@Test
+	void aFailureWithoutDetailsIsThatOfASilentMember() {
+		Member member = with(Map.of());
+		assertThat(new MemberEvent.Failed(member))
+			.isEqualTo(new MemberEvent.Failed(member, 0, false, null, 0, Duration.ZERO));
 	}
 
 	@Test

@@ -12,6 +12,8 @@ import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.simulator.SimulatedNode;
+import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests which listeners an event of the node reaches, and on which way. */
 class EventRoutingTests {
@@ -47,6 +50,26 @@ class EventRoutingTests {
 		this.applications.start(Object.class);
 		assertThat(recorder.members).first().isInstanceOf(MemberEvent.Joined.class);
 		assertThat(recorder.own).hasSize(2);
+	}
+
+	@Test
+	void aMemberIsRemovedWhenItFailsOrLeavesButNotWhenItRestartsQuickly() {
+		Recorder recorder = this.applications.start(Recorder.class).getBean(Recorder.class);
+		Simulation world = this.applications.world();
+		world.nodes().subList(1, 4).forEach(SimulatedNode::start);
+		this.applications.run(10);
+		world.node(1).leave();
+		this.applications.run(10);
+		world.node(2).crash();
+		this.applications.run(10);
+		world.node(3).crash();
+		world.node(3).restart();
+		this.applications.run(30);
+		assertThat(recorder.removed).extracting(Object::getClass, (event) -> event.member().name())
+			.containsExactly(tuple(MemberEvent.Left.class, "node-1"), tuple(MemberEvent.Failed.class, "node-2"));
+		assertThat(recorder.members).filteredOn((event) -> event instanceof MemberEvent.Updated update && update.isRestart())
+			.extracting((event) -> event.member().name())
+			.containsExactly("node-3");
 	}
 
 	@Test
@@ -171,11 +194,18 @@ class EventRoutingTests {
 
 		private final List<MemberEvent> members = new ArrayList<>();
 
+		private final List<MemberEvent> removed = new ArrayList<>();
+
 		private final List<NodeEvent> own = new ArrayList<>();
 
 		@EventListener
 		void on(MemberEvent event) {
 			this.members.add(event);
+		}
+
+		@EventListener
+		void on(MemberEvent.Removed event) {
+			this.removed.add(event);
 		}
 
 		@EventListener

@@ -10,10 +10,9 @@ import java.util.Objects;
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
-import io.gossip.MemberEvent.Failed;
 import io.gossip.MemberEvent.Joined;
-import io.gossip.MemberEvent.Left;
 import io.gossip.MemberEvent.Recovered;
+import io.gossip.MemberEvent.Removed;
 import io.gossip.MemberEvent.Suspected;
 import io.gossip.MemberEvent.Updated;
 import io.gossip.NodeEvent;
@@ -120,7 +119,7 @@ final class EventCoalescer {
 				this.joined = opening;
 				this.suspicion = null;
 			}
-			else if (event instanceof Failed || event instanceof Left) {
+			else if (event instanceof Removed) {
 				this.closing = event;
 				this.joined = null;
 				this.suspicion = null;
@@ -136,7 +135,7 @@ final class EventCoalescer {
 
 		List<MemberEvent> events() {
 			List<MemberEvent> events = new ArrayList<>();
-			boolean isLive = !(this.last instanceof Failed || this.last instanceof Left);
+			boolean isLive = !(this.last instanceof Removed);
 			if (this.wasLive && this.closing != null) {
 				events.add(this.closing);
 			}

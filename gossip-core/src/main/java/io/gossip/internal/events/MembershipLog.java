@@ -12,6 +12,7 @@ import io.gossip.MemberEvent.Failed;
 import io.gossip.MemberEvent.Joined;
 import io.gossip.MemberEvent.Left;
 import io.gossip.MemberEvent.Recovered;
+import io.gossip.MemberEvent.Removed;
 import io.gossip.MemberEvent.Suspected;
 import io.gossip.MemberEvent.Updated;
 import io.gossip.internal.text.Names;
@@ -72,8 +73,7 @@ public final class MembershipLog {
 		if (this.together.size() == 1) {
 			log(first, subjectOf(first).toString());
 		}
-		else if (first instanceof Joined || first instanceof Left || first instanceof Failed
-				|| first instanceof Recovered) {
+		else if (first instanceof Joined || first instanceof Removed || first instanceof Recovered) {
 			log(first, namesOf(this.together.stream().map(this::subjectOf).toList()));
 		}
 		else {

@@ -209,7 +209,7 @@ public final class NetworkMonitor implements RunListener {
 			return;
 		}
 		Member member = event.member();
-		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
+		boolean isGone = event instanceof MemberEvent.Removed;
 		String problem = HttpAddresses
 			.findProblem(member.metadata().get(ServiceMetadata.HTTP_HOST), ServiceMetadata.portOf(member.metadata()))
 			.filter((found) -> !isGone)

@@ -159,7 +159,7 @@ final class Publisher {
 	void onEvent(MemberEvent event) {
 		Member member = event.member();
 		this.feeds.values().forEach((feed) -> feed.onChangeOf(member));
-		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
+		if (event instanceof MemberEvent.Removed) {
 			this.unconfirmed.remove(member.id());
 			finishIfConfirmed();
 		}

@@ -66,8 +66,8 @@ final class AccusationsAreFinal implements Invariant {
 		Pair pair = new Pair(observer.index(), observer.epoch(), subject.index());
 		long before = this.held.getOrDefault(pair, 0L);
 		boolean isDeduced = event instanceof MemberEvent.Failed failed && failed.accuser() == null;
-		boolean accuses = event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Left
-				|| (event instanceof MemberEvent.Failed && !isDeduced);
+		boolean accuses = event instanceof MemberEvent.Suspected
+				|| (event instanceof MemberEvent.Removed && !isDeduced);
 		boolean isAnswer = event instanceof MemberEvent.Joined || event instanceof MemberEvent.Recovered
 				|| (event instanceof MemberEvent.Updated update && update.isRestart());
 		boolean staysAccused = !isAnswer && !isDeduced && (before & 1) != 0;
