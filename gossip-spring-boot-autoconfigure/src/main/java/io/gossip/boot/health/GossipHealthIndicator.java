@@ -1,5 +1,6 @@
 package io.gossip.boot.health;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,9 @@ import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.Formats;
+import io.gossip.spi.NodeServices;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -32,14 +35,20 @@ import org.springframework.boot.health.contributor.Status;
  * leave. If the node is isolated, or its view differs from that of most members, it is
  * still UP, because a network partition must not take every instance out of service. The
  * details show the problem, and {@code gossip.health.*} can set another status for it.
+ *
+ * <p>
+ * Until the indicator is destroyed, it samples the divergence on the node's clock, so
+ * that the verdict does not depend on how often health is requested.
  */
-class GossipHealthIndicator extends AbstractHealthIndicator {
+class GossipHealthIndicator extends AbstractHealthIndicator implements DisposableBean {
 
 	/**
 	 * The maximum number of member names in one health detail. The endpoint shows all
 	 * names.
 	 */
 	static final int MAX_NAMES = 20;
+
+	private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
 
 	private final GossipNode node;
 
@@ -51,6 +60,12 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	private final LastingDivergence divergence;
 
+	private final NodeServices.TaskQueue sampler;
+
+	private volatile boolean wasDivergedAtLastSample;
+
+	private volatile boolean isDestroyed;
+
 	GossipHealthIndicator(GossipNode node, GossipProperties.Health properties, KnownStatuses statuses,
 			Supplier<List<Member>> ejected) {
 		super("Gossip health check failed");
@@ -60,12 +75,29 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 		this.ejected = ejected;
 		this.divergence = new LastingDivergence(properties.divergenceThreshold(), properties.divergenceDelay(),
 				node.services()::nanoTime);
+		this.sampler = node.services().newTaskQueue();
+		this.sampler.schedule(SAMPLE_INTERVAL, this::sample);
+	}
+
+	private void sample() {
+		if (this.isDestroyed) {
+			return;
+		}
+		this.sampler.schedule(SAMPLE_INTERVAL, this::sample);
+		NodeStatus status = this.node.diagnostics().status();
+		boolean counts = status.phase() == NodePhase.JOINED && status.divergenceConfirmed();
+		this.wasDivergedAtLastSample = this.divergence.isLasting(counts ? status.divergence() : 0);
+	}
+
+	@Override
+	public void destroy() {
+		this.isDestroyed = true;
 	}
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		NodeStatus status = this.node.diagnostics().status();
-		boolean isDiverged = this.divergence.isLasting(status.divergenceConfirmed() ? status.divergence() : 0);
+		boolean isDiverged = status.phase() == NodePhase.JOINED && this.wasDivergedAtLastSample;
 		decide(builder, status, isDiverged);
 		builder.withDetail("cluster", this.node.config().get(Settings.CLUSTER))
 			.withDetail("phase", lowerCase(status.phase()));

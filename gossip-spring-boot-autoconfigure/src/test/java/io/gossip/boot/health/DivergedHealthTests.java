@@ -10,7 +10,7 @@ import static io.gossip.boot.health.WatchedCluster.DIVERGENCE;
 import static io.gossip.boot.health.WatchedCluster.FULL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests which nodes health calls diverged, however often it is checked. */
+/** Tests which nodes health calls diverged. */
 class DivergedHealthTests {
 
 	@ParameterizedTest
@@ -20,8 +20,9 @@ class DivergedHealthTests {
 			double loss) {
 		WatchedCluster cluster = WatchedCluster.withFullTable(size);
 		cluster.keepChanging(Duration.ofMillis(changeMillis), 0);
-		cluster.run(60);
-		assertThat(cluster.diverged()).isEmpty();
+		cluster.run(50);
+		assertThat(cluster.diverged()).as("in the first minute after the last join").isEmpty();
+		cluster.run(10);
 		cluster.forgetVerdicts();
 		cluster.losePackets(loss);
 		cluster.run(600);

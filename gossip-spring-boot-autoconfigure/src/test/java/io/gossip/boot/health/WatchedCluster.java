@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import io.gossip.boot.autoconfigure.GossipProperties;
@@ -37,11 +36,6 @@ final class WatchedCluster {
 	static final String UPDATES = "gossip.convergence";
 
 	static final int SCRAPE_SECONDS = 15;
-
-	/**
-	 * The rarer the checks are, the likelier it is that all of them are high by chance.
-	 */
-	private static final List<Integer> CHECK_SECONDS = List.of(1, 10, 60);
 
 	private static final LinkProfile NEAR = LinkProfile.ofLatency(Duration.ofMillis(1));
 
@@ -151,7 +145,7 @@ final class WatchedCluster {
 
 		private final SimulatedNode node;
 
-		private final Map<Integer, GossipHealthIndicator> indicators = new TreeMap<>();
+		private final GossipHealthIndicator indicator;
 
 		private final MeterRegistry meters = new SimpleMeterRegistry();
 
@@ -163,19 +157,15 @@ final class WatchedCluster {
 		Watcher(SimulatedNode node) {
 			this.node = node;
 			GossipProperties.Health defaults = new Binder().bindOrCreate("health", GossipProperties.Health.class);
-			for (int interval : CHECK_SECONDS) {
-				this.indicators.put(interval, new GossipHealthIndicator(node.gossipNode(), defaults,
-						new KnownStatuses(new MockEnvironment()), List::of));
-			}
+			this.indicator = new GossipHealthIndicator(node.gossipNode(), defaults,
+					new KnownStatuses(new MockEnvironment()), List::of);
 			new GossipMetrics(node.gossipNode()).bindTo(this.meters);
 		}
 
 		void watch(int second) {
-			this.indicators.forEach((interval, indicator) -> {
-				if (second % interval == 0 && this.node.isResponsive()) {
-					this.verdicts.add(indicator.health().getDetails().get("diverged"));
-				}
-			});
+			if (this.node.isResponsive()) {
+				this.verdicts.add(this.indicator.health().getDetails().get("diverged"));
+			}
 			if (second % SCRAPE_SECONDS == 0) {
 				this.scrapes.forEach((meter, values) -> values
 					.add(this.meters.get(meter).meter().measure().iterator().next().getValue()));
