@@ -37,6 +37,20 @@ final class ContextListeners {
 		this.beanNames = context.getBeanNamesForType(ApplicationListener.class, true, false);
 	}
 
+	/** Warns of the listeners that expect events of the node, but will get none. */
+	void warnOfUnreachable() {
+		if (this.context instanceof AbstractApplicationContext listening) {
+			List<ApplicationListener<?>> registered = new ArrayList<>();
+			try {
+				listening.getApplicationListeners().forEach(registered::add);
+			}
+			catch (ConcurrentModificationException ex) {
+				// Another thread is adding a listener. The beans are still found by name.
+			}
+			new UnreachableListeners(this.services).check(listening.getBeanFactory(), this.beanNames, registered);
+		}
+	}
+
 	/** Passes an event to all listeners that accept its type. */
 	void publish(ApplicationEvent event) {
 		IsolatingMulticaster current = this.multicaster;

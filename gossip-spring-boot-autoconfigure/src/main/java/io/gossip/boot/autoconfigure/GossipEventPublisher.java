@@ -157,6 +157,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 			for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
 				this.listeners.add(new ContextListeners(each, this.node.services()));
 			}
+			this.listeners.forEach(ContextListeners::warnOfUnreachable);
 			this.refreshed.countDown();
 			this.sources.forEach((source) -> this.node.services().newTaskQueue().execute(source::release));
 		}

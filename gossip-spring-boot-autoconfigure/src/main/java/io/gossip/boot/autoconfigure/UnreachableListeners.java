@@ -1,0 +1,93 @@
+package io.gossip.boot.autoconfigure;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterEvent;
+import io.gossip.revocation.RevocationEvent;
+import io.gossip.spi.NodeServices;
+
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Warns of listeners for a family of events, such as
+ * {@code PayloadApplicationEvent<MemberEvent>}, which Spring never calls because generics
+ * are invariant. It looks at the same types as Spring's multicaster, and creates no bean.
+ */
+final class UnreachableListeners {
+
+	private final NodeServices services;
+
+	UnreachableListeners(NodeServices services) {
+		this.services = services;
+	}
+
+	/**
+	 * Checks the listeners of one context.
+	 * @param beanNames the listener beans, including those that do not exist yet
+	 * @param registered the listeners that exist, including those that are not beans
+	 */
+	void check(ConfigurableListableBeanFactory beans, String[] beanNames, List<ApplicationListener<?>> registered) {
+		Map<Object, String> names = new IdentityHashMap<>();
+		for (String beanName : beanNames) {
+			String name = "bean '" + beanName + "'";
+			names.put(beans.getSingleton(beanName), name);
+			Class<?> type = beans.getType(beanName, /* allowFactoryBeanInit= */ false);
+			// A smart listener chooses its events itself, and a scoped one gets them
+			// through its proxy.
+			if (type != null && !SmartApplicationListener.class.isAssignableFrom(type)
+					&& !ScopedProxyUtils.isScopedTarget(beanName)) {
+				checkType(name, ResolvableType.forClass(type));
+				if (beans.containsBeanDefinition(beanName)) {
+					// Only the definition knows the generics of a lambda.
+					checkType(name, beans.getMergedBeanDefinition(beanName).getResolvableType());
+				}
+			}
+		}
+		for (ApplicationListener<?> listener : registered) {
+			GenericApplicationListenerAdapter adapter = new GenericApplicationListenerAdapter(listener);
+			String id = adapter.getListenerId().isEmpty() ? listener.getClass().getName() : adapter.getListenerId();
+			checkFamilies(names.getOrDefault(listener, id), adapter::supportsEventType);
+		}
+	}
+
+	private void checkType(String name, ResolvableType listener) {
+		checkFamilies(name, listener.as(ApplicationListener.class).getGeneric()::isAssignableFrom);
+	}
+
+	private void checkFamilies(String name, Predicate<ResolvableType> supportsEvent) {
+		Stream.of(ClusterEvent.class, RevocationEvent.class).forEach((root) -> {
+			List<Class<?>> accepted = withSubtypes(root)
+				.filter((type) -> supportsEvent
+					.test(ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, type)))
+				.toList();
+			if (!accepted.isEmpty() && accepted.stream().allMatch(Class::isInterface)) {
+				warn(name, accepted.get(0));
+			}
+		});
+	}
+
+	private static Stream<Class<?>> withSubtypes(Class<?> type) {
+		Stream<Class<?>> subtypes = type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty();
+		return Stream.concat(Stream.of(type), subtypes.flatMap(UnreachableListeners::withSubtypes));
+	}
+
+	private void warn(String name, Class<?> family) {
+		String type = family.getCanonicalName().substring(family.getPackageName().length() + 1);
+		String text = "The listener " + name + " is never called, because Spring matches PayloadApplicationEvent<"
+				+ type
+				+ "> only to that exact type, and not to its subtypes. Declare it with PayloadApplicationEvent<? extends "
+				+ type + ">, or use an @EventListener method that takes a " + type + ".";
+		this.services.warn(text, text);
+	}
+
+}
