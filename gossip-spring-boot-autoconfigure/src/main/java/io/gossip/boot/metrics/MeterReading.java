@@ -4,16 +4,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
-import io.micrometer.core.instrument.Measurement;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Statistic;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
 
 /**
  * Turns all meters of one name into the one number that this node shares with the other
  * members. For timers and summaries, this is the mean of what was recorded since the last
- * reading, for counters the increase per second, and for gauges the sum. Times are in the
- * base unit of the registry, usually seconds.
+ * reading, for counters the increase per second, and for gauges the sum. Times are in
+ * seconds, because the base units of registries differ and members compare their numbers.
  */
 final class MeterReading implements DoubleSupplier {
 
@@ -41,7 +43,7 @@ final class MeterReading implements DoubleSupplier {
 	public double getAsDouble() {
 		Totals now = new Totals();
 		for (Meter meter : this.registry.find(this.name).meters()) {
-			meter.measure().forEach(now::add);
+			now.add(meter);
 		}
 		long nowNanos = this.nanoTime.getAsLong();
 		double count = now.count - this.last.count;
@@ -73,9 +75,24 @@ final class MeterReading implements DoubleSupplier {
 
 		private boolean hasValue;
 
-		private void add(Measurement measurement) {
-			Statistic statistic = measurement.getStatistic();
-			double number = measurement.getValue();
+		private void add(Meter meter) {
+			if (meter instanceof Timer timer) {
+				add(Statistic.COUNT, (double) timer.count());
+				add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));
+			}
+			else if (meter instanceof FunctionTimer timer) {
+				add(Statistic.COUNT, timer.count());
+				add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));
+			}
+			else if (meter instanceof TimeGauge gauge) {
+				add(Statistic.VALUE, gauge.value(TimeUnit.SECONDS));
+			}
+			else {
+				meter.measure().forEach((measurement) -> add(measurement.getStatistic(), measurement.getValue()));
+			}
+		}
+
+		private void add(Statistic statistic, double number) {
 			if (Double.isNaN(number)) {
 				return;
 			}

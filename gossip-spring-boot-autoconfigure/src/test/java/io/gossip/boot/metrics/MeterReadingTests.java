@@ -1,13 +1,20 @@
 package io.gossip.boot.metrics;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,6 +40,38 @@ class MeterReadingTests {
 		assertThat(readAfter(1)).as("nothing was recorded").isNaN();
 		this.registry.timer("meter", "uri", "/b").record(Duration.ofMillis(500));
 		assertThat(readAfter(1)).isCloseTo(0.5, Offset.offset(1e-9));
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "SECONDS", "MILLISECONDS", "NANOSECONDS" })
+	void timesAreInSecondsWhateverTheUnitOfTheRegistry(TimeUnit unit) {
+		MeterRegistry both = new CompositeMeterRegistry().add(registryIn(unit)).add(registryIn(TimeUnit.MILLISECONDS));
+		for (MeterRegistry each : List.of(registryIn(unit), both)) {
+			each.timer("timer").record(Duration.ofMillis(200));
+			FunctionTimer.builder("function", this, (self) -> 2, (self) -> 400, TimeUnit.MILLISECONDS).register(each);
+			TimeGauge.builder("gauge", () -> 200, TimeUnit.MILLISECONDS).register(each);
+			assertThat(List.of("timer", "function", "gauge"))
+				.allSatisfy((name) -> assertThat(new MeterReading(each, name, this.nanos::get).getAsDouble()).as(name)
+					.isCloseTo(0.2, Offset.offset(1e-9)));
+		}
+	}
+
+	private static MeterRegistry registryIn(TimeUnit unit) {
+		return new SimpleMeterRegistry() {
+
+			@Override
+			protected TimeUnit getBaseTimeUnit() {
+				return unit;
+			}
+
+		};
+	}
+
+	@Test
+	void aSummaryKeepsItsUnit() {
+		MeterRegistry millis = registryIn(TimeUnit.MILLISECONDS);
+		millis.summary("bytes").record(200);
+		assertThat(new MeterReading(millis, "bytes", this.nanos::get).getAsDouble()).isEqualTo(200);
 	}
 
 	@Test
