@@ -36,8 +36,8 @@ public interface NodeStatus {
 	int joinAttempts();
 
 	/**
-	 * Returns Lifeguard's local health score. It is 0 for a healthy node, and rises while
-	 * the node is slow or misses packets.
+	 * Returns Lifeguard's local health score. It is 0 for a healthy node and for one
+	 * without other live members, and rises while the node is slow or misses packets.
 	 */
 	int localHealth();
 

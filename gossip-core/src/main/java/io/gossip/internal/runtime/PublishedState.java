@@ -81,7 +81,8 @@ final class PublishedState {
 	private synchronized void publishFigures(GossipEngine engine) {
 		this.isolated = engine.isolated();
 		this.joinAttempts = engine.joinAttempts();
-		this.localHealth = engine.localHealth();
+		// Only probes lower the score, so it stands still while there is nobody to probe.
+		this.localHealth = (engine.view().size() > 1) ? engine.localHealth() : 0;
 		this.rumorsQueued = engine.rumorsQueued();
 		this.oldestRumorNanos = engine.oldestRumorNanos();
 		this.messagesQueued = engine.messagesQueued();

@@ -205,6 +205,18 @@ class FiguresTests {
 	}
 
 	@Test
+	void theLocalHealthScoreIsZeroWhileNobodyIsLeftToProbe() {
+		start(2, Simulation.builder());
+		node(0).pause(Duration.ofSeconds(8));
+		run(8.1);
+		assertThat(meter("local.health")).isPositive();
+		node(1).leave();
+		run(60);
+		assertThat(meter("local.health")).isZero().isEqualTo(number("/status/localHealth"));
+		assertThat(health()).containsEntry("localHealth", "0 of 8");
+	}
+
+	@Test
 	void probesAndUpdatesAreCountedAndTimed() {
 		start(12, Simulation.builder().withinZone(LinkProfile.ofLatency(Duration.ofMillis(20))));
 		assertThat(meter("packets", "direction", "sent", "class", "probe")).isBetween(30.0, 200.0);
