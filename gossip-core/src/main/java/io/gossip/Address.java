@@ -19,12 +19,14 @@ public final class Address {
 
 	private static final long MAPPED_PREFIX = 0xFFFFL << 32;
 
+	private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
+
 	/**
-	 * The pattern of an IP address with a port. It does not match host names, so no name
-	 * is ever looked up.
+	 * The pattern of an IP address with a port. The JDK would look up an invalid address
+	 * as a name, unless it is in brackets, so an IPv4 address must be valid to match.
 	 */
 	private static final Pattern TEXT = Pattern
-		.compile("(?:(\\d{1,3}(?:\\.\\d{1,3}){3})|\\[([0-9a-fA-F:.]*:[0-9a-fA-F:.]*)]):(\\d{1,5})");
+		.compile("(" + OCTET + "(?:\\." + OCTET + "){3}|\\[[0-9a-fA-F:.]*:[0-9a-fA-F:.]*]):(\\d{1,5})");
 
 	private final long high;
 
@@ -109,12 +111,12 @@ public final class Address {
 		Matcher matcher = TEXT.matcher(text);
 		if (matcher.matches()) {
 			try {
-				String host = (matcher.group(1) != null) ? matcher.group(1) : matcher.group(2);
-				return ofOctets(InetAddress.getByName(host).getAddress(), Integer.parseInt(matcher.group(3)));
+				return ofOctets(InetAddress.getByName(matcher.group(1)).getAddress(),
+						Integer.parseInt(matcher.group(2)));
 			}
 			catch (UnknownHostException ex) {
 				// The text matches the pattern but is no valid address, such as
-				// 999.0.0.1. The exception below reports it.
+				// [:::]. The exception below reports it.
 			}
 		}
 		throw new IllegalArgumentException(
