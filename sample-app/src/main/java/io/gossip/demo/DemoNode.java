@@ -17,9 +17,10 @@ import io.gossip.sample.QuoteClient;
 import io.gossip.sample.SampleApplication;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -35,6 +36,8 @@ final class DemoNode {
 	private final DemoSettings settings;
 
 	private @Nullable Running running;
+
+	private boolean hasStarted;
 
 	/**
 	 * Creates a node that is not started yet.
@@ -83,12 +86,21 @@ final class DemoNode {
 		properties.put("sample.report.cron", "* * * * * *");
 		properties.put("gossip.seeds", seeds.stream().map(Address::toString).collect(Collectors.joining(",")));
 		properties.putAll(this.settings.nodeProperties());
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class, DemoEvents.class,
-				DemoPause.class)
-			.run(properties.entrySet()
+		SpringApplication application = new SpringApplication(SampleApplication.class, DemoEvents.class,
+				DemoPause.class);
+		if (this.hasStarted) {
+			// After a context has closed, this listener would reset the logging of the
+			// whole JVM, which lets debug messages of the other nodes through.
+			application.setListeners(application.getListeners()
 				.stream()
-				.map((entry) -> "--" + entry.getKey() + "=" + entry.getValue())
-				.toArray(String[]::new));
+				.filter((listener) -> !(listener instanceof LoggingApplicationListener))
+				.toList());
+		}
+		this.hasStarted = true;
+		ConfigurableApplicationContext context = application.run(properties.entrySet()
+			.stream()
+			.map((entry) -> "--" + entry.getKey() + "=" + entry.getValue())
+			.toArray(String[]::new));
 		this.running = new Running(context, context.getBean(GossipNode.class), context.getBean(DemoEvents.class));
 	}
 
