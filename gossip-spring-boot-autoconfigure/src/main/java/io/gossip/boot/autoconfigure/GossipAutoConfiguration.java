@@ -75,7 +75,7 @@ public final class GossipAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	GossipConfig gossipConfig(ObjectProvider<GossipConfigCustomizer> customizers, Environment environment) {
+	GossipConfig gossipConfigBean(ObjectProvider<GossipConfigCustomizer> customizers, Environment environment) {
 		GossipConfig.Builder builder = GossipConfig.builder();
 		try {
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
@@ -104,14 +104,14 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	Gauges gossipGauges(GossipNode node) {
+	Gauges gossipGaugesBean(GossipNode node) {
 		return node.cluster().gauges();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	ClusterJobs gossipJobs(GossipNode node) {
+	ClusterJobs gossipJobsBean(GossipNode node) {
 		return node.cluster().jobs();
 	}
 
@@ -120,7 +120,7 @@ public final class GossipAutoConfiguration {
 	@Lazy
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	Ownership gossipOwnership(GossipNode node) {
+	Ownership gossipOwnershipBean(GossipNode node) {
 		return node.cluster().ownership();
 	}
 
@@ -173,7 +173,7 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	GossipLifecycle gossipLifecycle(GossipNode node, NodeStarter starter,
+	GossipLifecycle gossipLifecycleBean(GossipNode node, NodeStarter starter,
 			ObjectProvider<MemberMetadataContributor> contributors, ConfigurableApplicationContext context) {
 		return new GossipLifecycle(node, starter, contributors.orderedStream().toList(), workTimeout(context), context);
 	}
@@ -216,7 +216,7 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	GossipEventPublisher gossipEventPublisher(GossipNode node, ConfigurableApplicationContext context) {
+	GossipEventPublisher gossipEventPublisherBean(GossipNode node, ConfigurableApplicationContext context) {
 		return new GossipEventPublisher(node, context);
 	}
 
@@ -225,7 +225,7 @@ public final class GossipAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnSwitch("discovery.readiness")
-	Readiness gossipReadiness(GossipNode node, ObjectProvider<ReadinessCheck> check,
+	Readiness gossipReadinessBean(GossipNode node, ObjectProvider<ReadinessCheck> check,
 			ObjectProvider<ApplicationArguments> arguments, ConfigurableApplicationContext context) {
 		// Without a SpringApplication, which registers its arguments as a bean, nothing
 		// will ever publish that the application is ready.

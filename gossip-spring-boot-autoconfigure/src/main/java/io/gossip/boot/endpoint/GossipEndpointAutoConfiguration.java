@@ -83,7 +83,7 @@ public final class GossipEndpointAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		GossipEndpoint gossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
+		GossipEndpoint gossipEndpointBean(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
 				EffectiveSettings settings, ObjectProvider<CallTargets> targets, ObjectProvider<CallFilter> filters,
 				ObjectProvider<SharedCaches> caches) {
 			return new GossipEndpoint(node, events, lifecycle, settings,

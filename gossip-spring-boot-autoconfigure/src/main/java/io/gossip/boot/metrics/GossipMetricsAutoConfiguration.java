@@ -40,7 +40,7 @@ public final class GossipMetricsAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	@ConditionalOnMissingBean
-	GossipMetrics gossipMetrics(GossipNode node) {
+	GossipMetrics gossipMetricsBean(GossipNode node) {
 		return new GossipMetrics(node);
 	}
 

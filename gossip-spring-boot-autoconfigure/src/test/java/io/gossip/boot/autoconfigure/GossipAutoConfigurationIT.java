@@ -59,7 +59,7 @@ class GossipAutoConfigurationIT {
 					AutoConfigurations.of(GossipHealthAutoConfiguration.class, GossipEndpointAutoConfiguration.class))
 			.withPropertyValues(property, "management.endpoints.web.exposure.include=*")
 			.run((context) -> assertThat(context).hasNotFailed()
-				.doesNotHaveBean("gossipEndpoint")
+				.doesNotHaveBean("gossipEndpointBean")
 				.doesNotHaveBean("gossipHealthContributor"));
 	}
 
@@ -279,7 +279,7 @@ class GossipAutoConfigurationIT {
 			.run((context) -> {
 				assertThat(context.getSourceApplicationContext()
 					.getBeanFactory()
-					.containsSingleton("gossipEventPublisher")).isTrue();
+					.containsSingleton("gossipEventPublisherBean")).isTrue();
 				assertThat(context.getBean(GossipLifecycle.class).isRunning()).isTrue();
 			});
 	}

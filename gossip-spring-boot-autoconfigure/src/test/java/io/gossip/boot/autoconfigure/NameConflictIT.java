@@ -49,7 +49,7 @@ class NameConflictIT {
 				context.getBean(GossipCluster.class).view();
 			}
 		}).close())
-			.withMessageContaining("gossipLifecycle")
+			.withMessageContaining("gossipLifecycleBean")
 			.withRootCauseInstanceOf(GossipException.NameConflict.class);
 		awaitMember(this.old);
 	}

@@ -21,7 +21,7 @@ class SwitchSpellingIT {
 
 	@ParameterizedTest
 	@CsvSource({ "enabled, 'true ', gossipSeedProvider", "enabled, yes, gossipDiscoveryClient",
-			"discovery.enabled, on, gossipServiceRegistry", "discovery.readiness, 'true ', gossipReadiness",
+			"discovery.enabled, on, gossipServiceRegistry", "discovery.readiness, 'true ', gossipReadinessBean",
 			"discovery.balancing, 'latency ', gossipCallLatencies", "endpoint.page, 1, gossipPage",
 			"revocation.store, 'jdbc ', gossipJdbcStore", "revocation.store, 'zoo-keeper ', gossipZooKeeperStore",
 			"jdbc-seeds.enabled, 'TRUE ', gossipJdbcSeeds" })
@@ -30,7 +30,7 @@ class SwitchSpellingIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "enabled, 'false ', gossipSeedProvider", "discovery.readiness, no, gossipReadiness",
+	@CsvSource({ "enabled, 'false ', gossipSeedProvider", "discovery.readiness, no, gossipReadinessBean",
 			"revocation.store, '', gossipJdbcStore" })
 	void everySpellingThatTheBinderAcceptsTurnsAFeatureOff(String name, String value, String bean) {
 		assertThat(beansWith(name, value)).contains("gossipNode").doesNotContain(bean);

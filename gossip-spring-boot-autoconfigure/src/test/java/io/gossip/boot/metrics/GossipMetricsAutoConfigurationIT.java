@@ -39,6 +39,7 @@ class GossipMetricsAutoConfigurationIT {
 	@Test
 	void everyDocumentedMeterIsInTheRegistry() {
 		this.runner.run((context) -> {
+			assertThat(context).hasBean("gossipMetricsBean");
 			MeterRegistry registry = context.getBean(MeterRegistry.class);
 			context.getBean(ClusterJobs.class).scheduleAtFixedRate("report", Duration.ofDays(1), (time) -> {
 			});
@@ -101,7 +102,7 @@ class GossipMetricsAutoConfigurationIT {
 			.withClassLoader(new FilteredClassLoader(MeterRegistry.class))
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(GossipCluster.class)
-				.doesNotHaveBean("gossipMetrics"));
+				.doesNotHaveBean("gossipMetricsBean"));
 	}
 
 	@Test

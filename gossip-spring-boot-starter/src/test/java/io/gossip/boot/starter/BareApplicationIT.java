@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+/** Tests an application that has only the starter, and excludes Actuator from it. */
 class BareApplicationIT {
 
 	@ParameterizedTest
@@ -43,7 +44,7 @@ class BareApplicationIT {
 			"jakarta.servlet.Servlet", "org.springframework.cloud.client.discovery.DiscoveryClient",
 			"reactor.core.publisher.Flux", "io.micrometer.core.instrument.MeterRegistry",
 			"io.netty.handler.ssl.SslHandler", "org.springframework.transaction.TransactionManager" })
-	void theStarterBringsNoneOfTheOptionalTechnology(String className) {
+	void withoutActuatorTheStarterBringsNoneOfTheOptionalTechnology(String className) {
 		assertThat(ClassUtils.isPresent(className, getClass().getClassLoader())).isFalse();
 	}
 
@@ -100,12 +101,13 @@ class BareApplicationIT {
 				.filter((name) -> name.contains("gossip"))
 				.filter((name) -> !name.contains("."))
 				.toList();
-			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfig",
-					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
-					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar", "gossipUnknownProperties",
-					"gossipEffectiveSettings", "gossipReadiness", "gossipClusterValues", "gossipGauges",
-					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues", "gossipJobs", "gossipJobRegistrar",
-					"gossipNodeStarter", "gossipDrainDelay", "gossipLoneReplicaWarning");
+			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfigBean",
+					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster",
+					"gossipLifecycleBean", "gossipEventPublisherBean", "gossipCustomNodeNotice", "gossipGaugeRegistrar",
+					"gossipUnknownProperties", "gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues",
+					"gossipGaugesBean", "gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues",
+					"gossipJobsBean", "gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay",
+					"gossipLoneReplicaWarning");
 		}
 	}
 
@@ -129,7 +131,7 @@ class BareApplicationIT {
 		}
 	}
 
-	private static ConfigurableApplicationContext run(String... arguments) {
+	static ConfigurableApplicationContext run(String... arguments) {
 		return new SpringApplicationBuilder(Bare.class)
 			.properties("gossip.transport.port=0", "gossip.transport.bind-address=127.0.0.1",
 					"spring.main.banner-mode=off")
