@@ -5,13 +5,13 @@ def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
-// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate, Redis or
-// the claim of a job. SQL is used only where a comment asks for it.
+// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate, Redis, the
+// claim of a job or the exclusion of Actuator. SQL is used only where a comment asks for it.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
 		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance"]
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
-			(text =~ /job_runs|jobRuns/) ? "job-claim" :
+			(text =~ /job_runs|jobRuns|starter-actuator/) ? "job-claim" :
 			(text =~ /RedisCache|redis:|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")
 }
 def blocks = documents.collectMany { document ->

@@ -23,6 +23,7 @@
 			<groupId>io.gossip</groupId>
 			<artifactId>gossip-spring-boot-starter</artifactId>
 			<version>@project.version@</version>
+			<!-- docs: <exclusions> -->
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -67,7 +67,8 @@ class EventRoutingTests {
 		this.applications.run(30);
 		assertThat(recorder.removed).extracting(Object::getClass, (event) -> event.member().name())
 			.containsExactly(tuple(MemberEvent.Left.class, "node-1"), tuple(MemberEvent.Failed.class, "node-2"));
-		assertThat(recorder.members).filteredOn((event) -> event instanceof MemberEvent.Updated update && update.isRestart())
+		assertThat(recorder.members)
+			.filteredOn((event) -> event instanceof MemberEvent.Updated update && update.isRestart())
 			.extracting((event) -> event.member().name())
 			.containsExactly("node-3");
 	}

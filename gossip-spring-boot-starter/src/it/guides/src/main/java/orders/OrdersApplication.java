@@ -26,7 +26,7 @@ public class OrdersApplication {
 	}
 
 	@EventListener
-	void failed(MemberEvent.Failed event) {
+	void removed(MemberEvent.Removed event) {
 		this.logger.warn("{} is gone", event.member());
 	}
 

@@ -66,6 +66,16 @@ class OperationsTests {
 	}
 
 	@Test
+	void springSecuritysDefaultsLetAnybodyReadTheStatusButNoDetails() {
+		try (ConfigurableApplicationContext context = run("default-security", "--spring.config.name=none")) {
+			assertThat(actuator(context).get().uri("/health").retrieve().body(String.class)).contains("\"status\":\"UP\"")
+				.doesNotContain("gossip");
+			assertThatException().isThrownBy(() -> actuator(context).get().uri("/metrics").retrieve().body(String.class))
+				.withMessageContaining("401");
+		}
+	}
+
+	@Test
 	void theExampleOfTheSettingsTakesEffect() {
 		try (ConfigurableApplicationContext context = run("wan")) {
 			GossipConfig config = context.getBean(GossipNode.class).config();

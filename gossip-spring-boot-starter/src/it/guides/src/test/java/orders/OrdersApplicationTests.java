@@ -2,7 +2,6 @@ package orders;
 
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
-import java.time.Duration;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;

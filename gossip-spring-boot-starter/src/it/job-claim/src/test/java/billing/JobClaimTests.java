@@ -41,6 +41,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,6 +104,14 @@ class JobClaimTests {
 		for (AutoCloseable replica : this.replicas) {
 			replica.close();
 		}
+	}
+
+	@Test
+	void theExclusionFromTheGuideLeavesThisApplicationWithoutActuator() {
+		assertThat(List.of("org.springframework.boot.health.contributor.HealthIndicator",
+				"org.springframework.boot.actuate.endpoint.annotation.Endpoint",
+				"io.micrometer.core.instrument.MeterRegistry"))
+			.noneMatch((name) -> ClassUtils.isPresent(name, null));
 	}
 
 	@Test

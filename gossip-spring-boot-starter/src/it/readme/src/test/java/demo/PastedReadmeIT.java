@@ -38,7 +38,7 @@ class PastedReadmeIT {
 	}
 
 	@Test
-	void theJobIsScheduledAndAnEvictionReachesTheOtherInstance() {
+	void theJobIsScheduledAnEvictionReachesTheOtherInstanceAndTheListenerHearsOfItsStop() {
 		String profile = "--spring.profiles.active=orders";
 		try (ChildProcess first = start(profile); ChildProcess second = start(profile, "--server.port=8081")) {
 			first.awaitOutput("2 members");
@@ -48,6 +48,10 @@ class PastedReadmeIT {
 			assertThat(loads()).isEqualTo(before);
 			RestClient.create().post().uri("http://localhost:8081/price?item=tea&cents=350").retrieve().toBodilessEntity();
 			await().atMost(Duration.ofSeconds(60)).until(() -> loads() > before);
+
+			second.stop();
+			first.awaitOutput(" is gone");
+			assertThat(get(8080, "health/gossip", MediaType.APPLICATION_JSON)).contains("\"left\":1", "\"failed\":0");
 		}
 	}
 
