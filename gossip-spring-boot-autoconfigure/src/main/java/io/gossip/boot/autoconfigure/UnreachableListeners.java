@@ -2,7 +2,6 @@ package io.gossip.boot.autoconfigure;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,7 +36,7 @@ final class UnreachableListeners {
 	 * @param registered the listeners that exist, including those that are not beans
 	 */
 	void check(ConfigurableListableBeanFactory beans, String[] beanNames, List<ApplicationListener<?>> registered) {
-		Map<Object, String> names = new IdentityHashMap<>();
+		IdentityHashMap<Object, String> names = new IdentityHashMap<>();
 		for (String beanName : beanNames) {
 			String name = "bean '" + beanName + "'";
 			names.put(beans.getSingleton(beanName), name);
@@ -83,10 +82,10 @@ final class UnreachableListeners {
 
 	private void warn(String name, Class<?> family) {
 		String type = family.getCanonicalName().substring(family.getPackageName().length() + 1);
-		String text = "The listener " + name + " is never called, because Spring matches PayloadApplicationEvent<"
-				+ type
-				+ "> only to that exact type, and not to its subtypes. Declare it with PayloadApplicationEvent<? extends "
-				+ type + ">, or use an @EventListener method that takes a " + type + ".";
+		String text = "The listener " + name + " is never called, because PayloadApplicationEvent<" + type
+				+ "> does not match the subtypes that are published. Declare it with"
+				+ " PayloadApplicationEvent<? extends " + type + ">, or use an @EventListener method that takes a "
+				+ type + ".";
 		this.services.warn(text, text);
 	}
 

@@ -41,9 +41,10 @@ class UnreachableListenersTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void theLogAndTheWarningsNameTheBeanAndTheRemedy(CapturedOutput output) {
-		String warning = "The listener bean 'members' is never called, because Spring matches"
-				+ " PayloadApplicationEvent<MemberEvent> only to that exact type, and not to its subtypes. Declare it with"
-				+ " PayloadApplicationEvent<? extends MemberEvent>, or use an @EventListener method that takes a MemberEvent.";
+		String warning = "The listener bean 'members' is never called, because PayloadApplicationEvent<MemberEvent>"
+				+ " does not match the subtypes that are published. Declare it with"
+				+ " PayloadApplicationEvent<? extends MemberEvent>, or use an @EventListener method that takes a"
+				+ " MemberEvent.";
 		assertThat(TestNode.status(this.applications.start(Unreachable.class)).warnings()).contains(warning);
 		assertThat(output).containsOnlyOnce(warning);
 	}
