@@ -83,9 +83,8 @@ final class UnreachableListeners {
 	private void warn(String name, Class<?> family) {
 		String type = family.getCanonicalName().substring(family.getPackageName().length() + 1);
 		String text = "The listener " + name + " is never called, because PayloadApplicationEvent<" + type
-				+ "> does not match the subtypes that are published. Declare it with"
-				+ " PayloadApplicationEvent<? extends " + type + ">, or use an @EventListener method that takes a "
-				+ type + ".";
+				+ "> does not match the subtypes that are published. Use an @EventListener method that takes a " + type
+				+ ", or declare the listener with PayloadApplicationEvent<? extends " + type + ">.";
 		this.services.warn(text, text);
 	}
 

@@ -42,9 +42,8 @@ class UnreachableListenersTests {
 	@ExtendWith(OutputCaptureExtension.class)
 	void theLogAndTheWarningsNameTheBeanAndTheRemedy(CapturedOutput output) {
 		String warning = "The listener bean 'members' is never called, because PayloadApplicationEvent<MemberEvent>"
-				+ " does not match the subtypes that are published. Declare it with"
-				+ " PayloadApplicationEvent<? extends MemberEvent>, or use an @EventListener method that takes a"
-				+ " MemberEvent.";
+				+ " does not match the subtypes that are published. Use an @EventListener method that takes a"
+				+ " MemberEvent, or declare the listener with PayloadApplicationEvent<? extends MemberEvent>.";
 		assertThat(TestNode.status(this.applications.start(Unreachable.class)).warnings()).contains(warning);
 		assertThat(output).containsOnlyOnce(warning);
 	}

@@ -37,7 +37,7 @@ public class Application {
 	@Component
 	static class GuardedListener {
 
-		/** For each failure, whether this instance has acted on it. */
+		/** For each removal, whether this instance has acted on it. */
 		final List<Boolean> outcomes = new ArrayList<>();
 
 		private final Ownership ownership;
@@ -46,8 +46,8 @@ public class Application {
 			this.ownership = ownership;
 		}
 
-		@EventListener(MemberEvent.Failed.class)
-		void failed() {
+		@EventListener(MemberEvent.Removed.class)
+		void removed() {
 			this.outcomes.add(this.ownership.runIfOwner("leader", () -> {
 			}));
 		}
