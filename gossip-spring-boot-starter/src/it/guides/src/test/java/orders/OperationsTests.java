@@ -67,7 +67,8 @@ class OperationsTests {
 
 	@Test
 	void springSecuritysDefaultsLetAnybodyReadTheStatusButNoDetails() {
-		try (ConfigurableApplicationContext context = run("default-security", "--spring.config.name=none")) {
+		try (ConfigurableApplicationContext context = run("default-security", "--spring.config.name=none",
+				"--spring.application.name=orders")) {
 			assertThat(actuator(context).get().uri("/health").retrieve().body(String.class)).contains("\"status\":\"UP\"")
 				.doesNotContain("gossip");
 			assertThatException().isThrownBy(() -> actuator(context).get().uri("/metrics").retrieve().body(String.class))
