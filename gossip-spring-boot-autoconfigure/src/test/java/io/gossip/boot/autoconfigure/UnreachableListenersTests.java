@@ -258,8 +258,14 @@ class UnreachableListenersTests {
 		/** The proxy has no generic type, so it passes all events to its target. */
 		@Bean
 		@Scope(value = "prototype", proxyMode = ScopedProxyMode.INTERFACES)
+		@SuppressWarnings({ "unchecked", "rawtypes" })
 		ApplicationListener<PayloadApplicationEvent<MemberEvent>> scopedLambda() {
-			return (event) -> this.calls.add("scopedLambda");
+			return (ApplicationListener) (event) -> {
+				if (event instanceof PayloadApplicationEvent<?> wrapper
+						&& wrapper.getPayload() instanceof MemberEvent) {
+					this.calls.add("scopedLambda");
+				}
+			};
 		}
 
 		@EventListener
