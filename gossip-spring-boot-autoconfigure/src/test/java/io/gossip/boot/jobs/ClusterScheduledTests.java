@@ -16,6 +16,7 @@ import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.InstanceStatus;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.diagnostics.JobStatus.Outcome;
 import io.gossip.node.GossipNode;
@@ -82,6 +83,25 @@ class ClusterScheduledTests {
 		assertThat(contexts.get(1 - owner).getBean(Reports.class).times).containsExactly(EPOCH.plusSeconds(120));
 		assertThat(output).containsSubsequence("Taking over job 'Reports.send'",
 				"Making up the run of job 'Reports.send' for 2026-01-01T00:02:00Z");
+	}
+
+	@Test
+	void theIdleSideOfABlueGreenDeploymentRunsNoJobAndReportsItsOwnAsOverdue() {
+		ConfigurableApplicationContext blue = start(Reports.class);
+		this.applications.world().node(1).gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		ConfigurableApplicationContext green = start(Reports.class, "--spring.main.sources=" + Polling.class.getName());
+		runUntil(630);
+		assertThat(blue.getBean(Reports.class).times).hasSize(10);
+		assertThat(green.getBean(Reports.class).times).isEmpty();
+		assertThat(jobsOf(green)).filteredOn((job) -> !job.overdue().isZero())
+			.extracting(JobStatus::name)
+			.containsExactlyInAnyOrder("Polling.poll", "Polling.withNumbers");
+		blue.getBean(GossipNode.class).setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		green.getBean(GossipNode.class).setInstanceStatus(InstanceStatus.UP);
+		runUntil(690);
+		assertThat(blue.getBean(Reports.class).times).hasSize(10);
+		assertThat(green.getBean(Reports.class).times).containsExactly(EPOCH.plusSeconds(660));
+		assertThat(jobsOf(green)).hasSize(3).allMatch((job) -> job.overdue().isZero());
 	}
 
 	@Test

@@ -2,11 +2,14 @@ package io.gossip.boot.metrics;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -79,6 +82,26 @@ class MeterReadingTests {
 		this.registry.counter("meter").increment(10);
 		assertThat(readAfter(2)).isEqualTo(5);
 		assertThat(readAfter(1)).isZero();
+	}
+
+	/** Such a registry shows the totals of its last step, which steady load repeats. */
+	@Test
+	void aStepRegistryHidesSteadyLoadFromTimersAndCountersButNotFromGauges() {
+		MockClock clock = new MockClock();
+		MeterRegistry steps = new SimpleMeterRegistry(Map.of("simple.mode", "step", "simple.step", "10s")::get, clock);
+		steps.gauge("gauge", 3);
+		List<MeterReading> readings = Stream.of("timer", "counter", "gauge")
+			.map((name) -> new MeterReading(steps, name, clock::monotonicTime))
+			.toList();
+		List<Double> last = List.of();
+		for (int second = 0; second < 35; second++) {
+			steps.timer("timer").record(Duration.ofMillis(200));
+			steps.counter("counter").increment();
+			clock.addSeconds(1);
+			last = readings.stream().map(MeterReading::getAsDouble).toList();
+		}
+		assertThat(steps.counter("counter").count()).isEqualTo(10);
+		assertThat(last).containsExactly(Double.NaN, 0.0, 3.0);
 	}
 
 	@Test

@@ -21,11 +21,13 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 
 import static io.gossip.testing.TestKeys.KEY;
 import static io.gossip.testing.TestKeys.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests the isolation of test nodes from a real cluster. The profile "production" has
@@ -33,6 +35,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  * advertised address whose placeholders are not set.
  */
 class GossipTestIsolationIT {
+
+	@Test
+	void aTestStillNeedsTheVariablesInTheNodeName() {
+		assertThatIllegalStateException()
+			.isThrownBy(() -> new TestContextManager(Named.class).getTestContext().getApplicationContext())
+			.havingRootCause()
+			.withMessageContainingAll("node.name", "${pod-name}");
+	}
 
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
@@ -185,6 +195,12 @@ class GossipTestIsolationIT {
 		void getsIt(@Autowired GossipConfig config) {
 			assertThat(config.get(Settings.PREVIOUS_KEY)).isEqualTo(OTHER_KEY);
 		}
+
+	}
+
+	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
+	@ActiveProfiles({ "production", "named" })
+	static class Named {
 
 	}
 

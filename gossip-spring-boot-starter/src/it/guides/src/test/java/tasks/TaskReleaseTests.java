@@ -1,6 +1,8 @@
 package tasks;
 
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -92,6 +94,21 @@ class TaskReleaseTests extends TasksTests {
 		this.world.isolate(this.world.node(2));
 		run(120);
 		assertThat(released()).containsExactly(0, 1, 2);
+	}
+
+	@Test
+	void aPartitionOfEightSecondsReleasesTheTaskOfAHealthyInstanceIfTheJobRunsAtItsEnd() {
+		startAndClaim();
+		Instant nextRun = find(this::ownsJob).gossipNode().diagnostics().jobs().get(0).nextTime();
+		Instant now = this.instances.get(0).getBean(Clock.class).instant();
+		// The run after it follows ten seconds later, just before the network heals.
+		this.world.run(Duration.between(now, nextRun).plusMillis(2_100));
+		SimulatedNode healthy = find((node) -> !ownsJob(node));
+		this.world.isolate(healthy);
+		run(8);
+		this.world.healAll();
+		run(60);
+		assertThat(released()).contains(healthy.index());
 	}
 
 	@Test

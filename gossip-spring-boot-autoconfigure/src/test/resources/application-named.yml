@@ -1,0 +1,1 @@
+gossip.node.name: ${pod-name}
