@@ -18,6 +18,7 @@ import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.metrics.GossipMetricsAutoConfiguration;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
 import io.gossip.boot.revocation.jdbc.GossipJdbcRevocationAutoConfiguration;
+import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
 import io.gossip.boot.seeds.GossipJdbcSeedsAutoConfiguration;
 import io.gossip.config.SeedProvider;
 import io.gossip.revocation.RevocationList;
@@ -28,6 +29,8 @@ import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -46,6 +49,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.contentOf;
 
 /** How the tables of seeds and revocations reach the database. */
@@ -80,6 +84,27 @@ class DataSourcesIT {
 		// The first user becomes the only one of this database.
 		pool.getConnection().close();
 		this.runner.withBean(HikariDataSource.class, () -> pool).run(DataSourcesIT::assertThatBothTablesWork);
+	}
+
+	/** H2 keeps the timeout of a statement on its connection. */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 60 })
+	void thePoolGetsItsConnectionBackWithItsOwnQueryTimeoutEvenAfterAFailure(int seconds) throws SQLException {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(this.url + ";QUERY_TIMEOUT=" + 1000 * seconds);
+			pool.setMaximumPoolSize(1);
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(new JdbcRevocationStore(pool, "shop", false)::read);
+			assertThat(queryTimeoutSeconds(pool)).isEqualTo(seconds);
+			new JdbcRevocationStore(pool, "shop", true).read();
+			assertThat(queryTimeoutSeconds(pool)).isEqualTo(seconds);
+		}
+	}
+
+	private static int queryTimeoutSeconds(HikariDataSource pool) throws SQLException {
+		try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
+			return statement.getQueryTimeout();
+		}
 	}
 
 	@Test

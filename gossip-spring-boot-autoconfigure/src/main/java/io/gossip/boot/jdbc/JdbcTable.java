@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.Set;
@@ -27,7 +29,16 @@ import org.springframework.beans.factory.ObjectProvider;
 public final class JdbcTable {
 
 	/** The maximum time to wait for the server, if the driver supports a limit. */
-	private static final int TIMEOUT_MILLIS = 5000;
+	private static final int NETWORK_TIMEOUT_MILLIS = 5000;
+
+	/**
+	 * The time after which a statement is cancelled on the server. The network timeout
+	 * only closes the socket, and would leave behind a session that waits for a lock.
+	 */
+	private static final int QUERY_TIMEOUT_SECONDS = 3;
+
+	/** The SQL states for a cancelled statement in PostgreSQL and H2, and in MariaDB. */
+	private static final Set<String> CANCELLED = Set.of("57014", "70100");
 
 	/**
 	 * The SQL states for a missing table in PostgreSQL, in MySQL and MariaDB, and in H2.
@@ -73,6 +84,13 @@ public final class JdbcTable {
 		return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT);
 	}
 
+	/** Prepares a statement with a timeout. A {@link Work} must use no other. */
+	public static PreparedStatement statement(Connection connection, String sql) throws SQLException {
+		PreparedStatement statement = connection.prepareStatement(sql);
+		statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+		return statement;
+	}
+
 	/**
 	 * Runs statements on a connection. The table is created only when they miss it,
 	 * because even {@code CREATE TABLE IF NOT EXISTS} fails for a user who may only read.
@@ -91,6 +109,14 @@ public final class JdbcTable {
 				create(connection);
 				return work.apply(connection);
 			}
+		}
+		catch (SQLException ex) {
+			if (!CANCELLED.contains(String.valueOf(ex.getSQLState()))) {
+				throw ex;
+			}
+			// PostgreSQL's own message blames a "user request".
+			throw new SQLTimeoutException("A statement was cancelled, because it may take only " + QUERY_TIMEOUT_SECONDS
+					+ " s. Check whether another session holds a lock on the table", ex.getSQLState(), ex);
 		}
 	}
 
@@ -113,7 +139,13 @@ public final class JdbcTable {
 			connection.setAutoCommit(true);
 		}
 		int timeoutMillis = limitTime(connection);
+		// H2 keeps the timeout of any statement on the connection.
+		Statement plain = connection.createStatement();
+		int queryTimeoutSeconds = plain.getQueryTimeout();
 		return () -> {
+			try (plain) {
+				plain.setQueryTimeout(queryTimeoutSeconds);
+			}
 			if (timeoutMillis >= 0) {
 				connection.setNetworkTimeout(Runnable::run, timeoutMillis);
 			}
@@ -130,7 +162,7 @@ public final class JdbcTable {
 	private static int limitTime(Connection connection) throws SQLException {
 		try {
 			int beforeMillis = connection.getNetworkTimeout();
-			connection.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
+			connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
 			return beforeMillis;
 		}
 		catch (SQLFeatureNotSupportedException ex) {
@@ -139,14 +171,14 @@ public final class JdbcTable {
 	}
 
 	private void create(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement()) {
+		try (PreparedStatement statement = statement(connection, script())) {
 			try {
-				statement.execute(script());
+				statement.execute();
 			}
 			catch (SQLException ex) {
 				// If two nodes create the table at the same time, one of them may fail.
 				// Its second attempt finds the table and does nothing.
-				statement.execute(script());
+				statement.execute();
 			}
 		}
 	}

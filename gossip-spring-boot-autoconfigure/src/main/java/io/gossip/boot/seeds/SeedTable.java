@@ -89,7 +89,7 @@ final class SeedTable {
 		return this.table.use(this.initializeSchema, (connection) -> {
 			long oldest = now(connection) - EXPIRY.toSeconds();
 			List<Row> rows = new ArrayList<>();
-			try (PreparedStatement statement = connection.prepareStatement(
+			try (PreparedStatement statement = JdbcTable.statement(connection,
 					"SELECT address, refreshed FROM gossip_seeds WHERE cluster_name = ? ORDER BY refreshed DESC")) {
 				statement.setString(1, this.cluster);
 				statement.setMaxRows(MAX_ROWS);
@@ -119,8 +119,8 @@ final class SeedTable {
 
 	private static long now(Connection connection) throws SQLException {
 		boolean isMySql = connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB");
-		try (PreparedStatement statement = connection
-			.prepareStatement(isMySql ? "SELECT UNIX_TIMESTAMP()" : "SELECT EXTRACT(EPOCH FROM CURRENT_TIMESTAMP)");
+		try (PreparedStatement statement = JdbcTable.statement(connection,
+				isMySql ? "SELECT UNIX_TIMESTAMP()" : "SELECT EXTRACT(EPOCH FROM CURRENT_TIMESTAMP)");
 				ResultSet result = statement.executeQuery()) {
 			result.next();
 			return (long) result.getDouble(1);
@@ -128,7 +128,7 @@ final class SeedTable {
 	}
 
 	private static int update(Connection connection, String sql, Object... arguments) throws SQLException {
-		try (PreparedStatement statement = connection.prepareStatement(sql)) {
+		try (PreparedStatement statement = JdbcTable.statement(connection, sql)) {
 			for (int i = 0; i < arguments.length; i++) {
 				statement.setObject(i + 1, arguments[i]);
 			}

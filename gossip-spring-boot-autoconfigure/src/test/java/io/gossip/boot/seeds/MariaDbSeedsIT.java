@@ -2,6 +2,8 @@ package io.gossip.boot.seeds;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 
 import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -10,14 +12,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
-class MariaDbSeedsIT extends JdbcSeedsContract {
+class MariaDbSeedsIT extends DatabaseServerContract {
 
 	private static ChildProcess server;
 
 	private static String address;
 
 	@BeforeAll
-	static void startServer(@TempDir Path folder) throws IOException {
+	static void startServer(@TempDir Path folder) throws IOException, SQLException {
 		address = unusedAddress();
 		// Without grant tables, the server needs no system database.
 		server = ChildProcess
@@ -26,6 +28,9 @@ class MariaDbSeedsIT extends JdbcSeedsContract {
 					"--port=" + address.substring(address.indexOf(':') + 1), "--skip-grant-tables")
 			.start();
 		server.awaitOutput("ready for connections");
+		// With this option, each connection would wait for the locks of the tests.
+		DriverManager.getConnection("jdbc:mariadb://" + address + "/shop?user=test&createDatabaseIfNotExist=true")
+			.close();
 	}
 
 	@AfterAll
@@ -35,7 +40,17 @@ class MariaDbSeedsIT extends JdbcSeedsContract {
 
 	@Override
 	String url() {
-		return "jdbc:mariadb://" + address + "/shop?user=test&createDatabaseIfNotExist=true";
+		return "jdbc:mariadb://" + address + "/shop?user=test";
+	}
+
+	@Override
+	String tableLock(String table) {
+		return "LOCK TABLES " + table + " WRITE";
+	}
+
+	@Override
+	String waitingSessions() {
+		return "SELECT COUNT(*) FROM information_schema.processlist WHERE info LIKE '%gossip_%' AND id <> CONNECTION_ID()";
 	}
 
 }

@@ -15,7 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("system")
-class PostgresSeedsIT extends JdbcSeedsContract {
+class PostgresSeedsIT extends DatabaseServerContract {
 
 	private static PostgresServer server;
 
@@ -32,6 +32,16 @@ class PostgresSeedsIT extends JdbcSeedsContract {
 	@Override
 	String url() {
 		return server.url();
+	}
+
+	@Override
+	String tableLock(String table) {
+		return "ALTER TABLE " + table + " ADD COLUMN note TEXT";
+	}
+
+	@Override
+	String waitingSessions() {
+		return "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
 	}
 
 	@Test

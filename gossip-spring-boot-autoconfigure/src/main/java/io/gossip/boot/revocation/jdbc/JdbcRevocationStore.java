@@ -61,7 +61,7 @@ public final class JdbcRevocationStore implements RevocationStore {
 	@Override
 	public RevocationList read() throws SQLException {
 		return this.table.use(this.mayCreate, (connection) -> {
-			try (PreparedStatement statement = connection.prepareStatement(READ)) {
+			try (PreparedStatement statement = JdbcTable.statement(connection, READ)) {
 				statement.setString(1, this.cluster);
 				try (ResultSet rows = statement.executeQuery()) {
 					this.mayCreate = false;
@@ -87,7 +87,7 @@ public final class JdbcRevocationStore implements RevocationStore {
 
 	private boolean write(RevocationList expected, RevocationList next) throws SQLException {
 		return this.table.use(this.mayCreate, (connection) -> {
-			try (PreparedStatement statement = connection.prepareStatement(UPDATE)) {
+			try (PreparedStatement statement = JdbcTable.statement(connection, UPDATE)) {
 				set(statement, next);
 				statement.setLong(4, expected.version());
 				if (statement.executeUpdate() == 1) {
@@ -99,7 +99,7 @@ public final class JdbcRevocationStore implements RevocationStore {
 	}
 
 	private boolean insert(Connection connection, RevocationList first) throws SQLException {
-		try (PreparedStatement statement = connection.prepareStatement(INSERT)) {
+		try (PreparedStatement statement = JdbcTable.statement(connection, INSERT)) {
 			set(statement, first);
 			return statement.executeUpdate() == 1;
 		}
