@@ -73,6 +73,12 @@
 			<artifactId>spring-cloud-loadbalancer</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<!-- for the status of a call through the servlet gateway -->
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-webmvc</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- for revocations: the store is a database or ZooKeeper, and web filters enforce them -->
 		<dependency>
 			<groupId>org.apache.curator</groupId>

@@ -2,6 +2,7 @@ package io.gossip.boot.loadbalancer;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpRetryException;
 
 import io.gossip.Member;
 import io.gossip.boot.discovery.MemberInstance;
@@ -54,14 +55,13 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 		if (member == null) {
 			return;
 		}
-		if (context.status() == CompletionContext.Status.SUCCESS) {
-			this.outliers.onAnswer(member, context.getLoadBalancerRequest());
+		Throwable thrown = CallOutcome.of(context).thrown();
+		Failure failure = failure(thrown);
+		if (failure != null) {
+			this.outliers.onFailure(member, context.getLoadBalancerRequest(), failure);
 		}
-		else if (context.status() == CompletionContext.Status.FAILED) {
-			Failure failure = failure(context.getThrowable());
-			if (failure != null) {
-				this.outliers.onFailure(member, context.getLoadBalancerRequest(), failure);
-			}
+		else if (thrown == null && context.status() == CompletionContext.Status.SUCCESS) {
+			this.outliers.onAnswer(member, context.getLoadBalancerRequest());
 		}
 	}
 
@@ -82,7 +82,8 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 		boolean isUnanswered = false;
 		Throwable cause = thrown;
 		for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-			if (cause instanceof InterruptedException) {
+			// HttpURLConnection throws the second if a POST is answered with a redirect.
+			if (cause instanceof InterruptedException || cause instanceof HttpRetryException) {
 				return null;
 			}
 			// Some clients also throw a ConnectException if the connection attempt times

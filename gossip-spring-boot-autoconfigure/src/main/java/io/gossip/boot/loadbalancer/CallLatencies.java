@@ -184,7 +184,7 @@ final class CallLatencies {
 	 * Records that a call has ended.
 	 * @param request the request that {@link #onStart} has received
 	 * @param isFailed whether the instance did not answer, or answered with a server
-	 * error
+	 * error or 429
 	 */
 	synchronized void onEnd(Object request, boolean isFailed) {
 		OpenCall call = this.openCalls.remove(new Call(request));

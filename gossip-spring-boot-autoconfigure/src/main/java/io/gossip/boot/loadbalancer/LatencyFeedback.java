@@ -5,7 +5,8 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
-import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 
 /**
  * Measures how long the calls through Spring Cloud's load balancer take. Spring Cloud
@@ -34,10 +35,10 @@ final class LatencyFeedback implements LoadBalancerLifecycle<Object, Object, Ser
 
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> context) {
-		boolean isServerError = context.getClientResponse() instanceof ResponseData response
-				&& response.getHttpStatus() != null && response.getHttpStatus().is5xxServerError();
-		this.latencies.onEnd(context.getLoadBalancerRequest(),
-				isServerError || context.status() == CompletionContext.Status.FAILED);
+		CallOutcome outcome = CallOutcome.of(context);
+		HttpStatusCode status = outcome.status();
+		this.latencies.onEnd(context.getLoadBalancerRequest(), outcome.thrown() != null || (status != null
+				&& (status.is5xxServerError() || status.isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS))));
 	}
 
 }

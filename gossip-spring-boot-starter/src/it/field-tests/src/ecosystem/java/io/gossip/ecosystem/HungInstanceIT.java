@@ -33,11 +33,11 @@ class HungInstanceIT {
 
 	private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(4);
 
-	private static final String WEBFLUX = "--spring.cloud.gateway.server.webflux.";
+	static final String WEBFLUX = "--spring.cloud.gateway.server.webflux.";
 
-	private static final String WEBMVC = "--spring.cloud.gateway.server.webmvc.";
+	static final String WEBMVC = "--spring.cloud.gateway.server.webmvc.";
 
-	private static final List<String> ON_NETTY = List
+	static final List<String> ON_NETTY = List
 		.of("--spring.main.web-application-type=reactive", "--spring.autoconfigure.exclude="
 				+ "org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebServerAutoConfiguration");
 
@@ -139,7 +139,7 @@ class HungInstanceIT {
 		return this.fleet.start("caller", "caller", main, libraries, settings.toArray(String[]::new)).ready();
 	}
 
-	private static Iterable<?> ejected(Fleet.Instance caller) {
+	static Iterable<?> ejected(Fleet.Instance caller) {
 		return JsonMapper.shared().readTree(caller.get("/actuator/health")).at("/components/gossip/details/ejected");
 	}
 
