@@ -40,6 +40,9 @@ final class CacheChannel {
 
 	private static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+	/** How long the warning lasts after the last key that could not be sent. */
+	private static final long KEY_WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
+
 	private final GossipNode node;
 
 	private final NodeServices services;
@@ -70,6 +73,10 @@ final class CacheChannel {
 	private final AtomicBoolean isClearDue = new AtomicBoolean();
 
 	private final AtomicBoolean hasLost = new AtomicBoolean();
+
+	private final AtomicBoolean isWarningOfKey = new AtomicBoolean();
+
+	private volatile long badKeyNanos;
 
 	/** Whether the cache may have entries from a time when the node was not a member. */
 	private volatile boolean isUsedBeforeJoining;
@@ -174,11 +181,25 @@ final class CacheChannel {
 			this.sender.evict(KeyCodec.encode(key));
 		}
 		catch (IllegalArgumentException ex) {
-			this.services.warn("cache keys " + this.name,
-					"An eviction from the cache '" + this.name
-							+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
-							+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
+			this.badKeyNanos = this.services.nanoTime();
+			if (this.isWarningOfKey.compareAndSet(false, true)) {
+				this.services.warn("cache keys " + this.name, "An eviction from the cache '" + this.name
+						+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
+						+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
+				expireKeyWarning();
+			}
 			this.sender.clear(ClearCause.KEY);
+		}
+	}
+
+	private void expireKeyWarning() {
+		long leftNanos = KEY_WARNING_NANOS - (this.services.nanoTime() - this.badKeyNanos);
+		if (leftNanos > 0) {
+			this.timer.schedule(Duration.ofNanos(leftNanos), this::expireKeyWarning);
+		}
+		else {
+			this.services.warn("cache keys " + this.name, null);
+			this.isWarningOfKey.set(false);
 		}
 	}
 

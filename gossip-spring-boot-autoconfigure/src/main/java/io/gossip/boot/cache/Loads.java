@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers the loads of one cache that are under way, so that an invalidation can make
  * their results obsolete. Any thread may call the methods, which never block for long.
+ *
+ * <p>
+ * The application may change a key while it loads the value, for example by sorting a
+ * list. A load is therefore kept under the hash code that its key had at the beginning.
  */
 final class Loads {
 
@@ -18,14 +23,14 @@ final class Loads {
 	 * A load that fails or is not cached never ends, so the oldest is forgotten at this
 	 * limit.
 	 */
-	private static final int MAX_LOADS = 20_000;
+	static final int MAX_LOADS = 20_000;
 
 	/** A prime, so that all bits of a hash code count. */
 	private static final int STRIPES = 4093;
 
 	private final Map<Id, Load> loads = new LinkedHashMap<>();
 
-	private final Map<Object, Set<Load>> loadsByKey = new HashMap<>();
+	private final Map<Integer, Set<Load>> loadsByHash = new HashMap<>();
 
 	/** The version at the last invalidation of any key with a certain hash. */
 	private final long[] stripes = new long[STRIPES];
@@ -44,18 +49,20 @@ final class Loads {
 	 * @param loader identifies who will put the value
 	 */
 	synchronized Load begin(Object loader, Object key) {
-		Load load = new Load(new Id(loader, key));
+		Load load = new Load(new Id(loader, key, key.hashCode()));
 		forget(loader, key);
 		this.loads.put(load.id, load);
-		this.loadsByKey.computeIfAbsent(key, (absent) -> new HashSet<>()).add(load);
+		this.loadsByHash.computeIfAbsent(load.id.hash, (absent) -> new HashSet<>()).add(load);
 		if (this.loads.size() > MAX_LOADS) {
-			abandon(this.loads.values().iterator().next());
+			// Keys that have been changed may have become equal, so the map chooses the
+			// load.
+			abandon(Objects.requireNonNull(this.loads.remove(this.loads.keySet().iterator().next())));
 		}
 		return load;
 	}
 
 	synchronized @Nullable Load find(Object loader, Object key) {
-		return this.loads.get(new Id(loader, key));
+		return this.loads.get(new Id(loader, key, key.hashCode()));
 	}
 
 	/** Ends the load of a loader, if there is one. */
@@ -77,15 +84,15 @@ final class Loads {
 	 */
 	synchronized boolean end(Load load) {
 		this.loads.remove(load.id, load);
-		this.loadsByKey.computeIfPresent(load.id.key, (key, ofKey) -> {
-			ofKey.remove(load);
-			return ofKey.isEmpty() ? null : ofKey;
+		this.loadsByHash.computeIfPresent(load.id.hash, (hash, ofHash) -> {
+			ofHash.remove(load);
+			return ofHash.isEmpty() ? null : ofHash;
 		});
 		return !load.isObsolete;
 	}
 
 	/**
-	 * Makes the running loads of a key obsolete.
+	 * Makes the running loads of a key obsolete, and of any other with its hash code.
 	 * @param key the key, or null for all
 	 * @return the new version
 	 */
@@ -96,7 +103,7 @@ final class Loads {
 			this.clearedVersion = next;
 		}
 		else {
-			this.loadsByKey.getOrDefault(key, Set.of()).forEach((load) -> load.isObsolete = true);
+			this.loadsByHash.getOrDefault(key.hashCode(), Set.of()).forEach((load) -> load.isObsolete = true);
 			this.stripes[stripeOf(key)] = next;
 		}
 		this.version = next;
@@ -116,7 +123,13 @@ final class Loads {
 		return Math.floorMod(key.hashCode(), STRIPES);
 	}
 
-	private record Id(Object loader, Object key) {
+	private record Id(Object loader, Object key, int hash) {
+
+		@Override
+		public int hashCode() {
+			return 31 * this.loader.hashCode() + this.hash;
+		}
+
 	}
 
 	static final class Load {

@@ -21,7 +21,11 @@ final class SynchronizedLoads {
 
 	private final Loads loads;
 
-	private final Map<Object, Flight> flights = new ConcurrentHashMap<>();
+	/**
+	 * The running loads by the hash code of their key, which a loader may change. Keys
+	 * with the same hash code are loaded in turn, as in the cache itself.
+	 */
+	private final Map<Integer, Flight> flights = new ConcurrentHashMap<>();
 
 	private final AtomicLong completedLoads = new AtomicLong();
 
@@ -43,8 +47,9 @@ final class SynchronizedLoads {
 			if (value != null) {
 				return (T) value.get();
 			}
-			Flight flight = this.flights.compute(key, (same, running) -> (running != null && running.mayBeJoined())
-					? running : new Flight(Thread.currentThread(), this.loads.begin(new Object(), key)));
+			Flight flight = this.flights.compute(key.hashCode(),
+					(hash, running) -> (running != null && running.mayBeJoined()) ? running
+							: new Flight(hash, Thread.currentThread(), this.loads.begin(new Object(), key)));
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,
@@ -70,7 +75,7 @@ final class SynchronizedLoads {
 		finally {
 			this.loads.end(flight.load);
 			this.completedLoads.incrementAndGet();
-			this.flights.remove(key, flight);
+			this.flights.remove(flight.hash, flight);
 			flight.completed.complete(null);
 		}
 	}
@@ -87,13 +92,16 @@ final class SynchronizedLoads {
 	/** A running load. */
 	private static final class Flight {
 
+		private final int hash;
+
 		private final Thread thread;
 
 		private final Loads.Load load;
 
 		private final CompletableFuture<Void> completed = new CompletableFuture<>();
 
-		private Flight(Thread thread, Loads.Load load) {
+		private Flight(int hash, Thread thread, Loads.Load load) {
+			this.hash = hash;
 			this.thread = thread;
 			this.load = load;
 		}
