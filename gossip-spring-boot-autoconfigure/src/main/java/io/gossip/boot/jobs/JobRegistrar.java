@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterJobs;
 import io.gossip.Subscription;
@@ -214,8 +217,10 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 	}
 
 	private static boolean isPromise(Class<?> result) {
-		return result != void.class && (Future.class.isAssignableFrom(result)
-				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null);
+		// Without Reactor, the registry does not even know the types of the JDK.
+		return Stream.of(Future.class, CompletionStage.class, Flow.Publisher.class)
+			.anyMatch((type) -> type.isAssignableFrom(result))
+				|| (result != void.class && ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null);
 	}
 
 	/** Looks the bean up for each run, because a refresh may have replaced it. */

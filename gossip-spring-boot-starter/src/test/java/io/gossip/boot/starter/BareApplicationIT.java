@@ -3,8 +3,13 @@ package io.gossip.boot.starter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.stream.Stream;
 
+import io.gossip.boot.ClusterScheduled;
 import io.gossip.boot.JsonCodec;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
@@ -16,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.BeanInitializationException;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.Cache;
@@ -88,6 +94,14 @@ class BareApplicationIT {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { Staged.class, Flowing.class })
+	void aJobThatReturnsBeforeItsWorkIsDoneIsRefusedEvenWithoutReactor(Class<?> job) {
+		assertThatExceptionOfType(BeanInitializationException.class)
+			.isThrownBy(() -> run("--spring.main.sources=" + job.getName()).close())
+			.withMessageContaining("before its work is done");
+	}
+
 	@Test
 	void theJsonCodecNeedsJacksonAndSaysSo() {
 		assertThatIllegalStateException().isThrownBy(() -> JsonCodec.of(String.class))
@@ -141,6 +155,24 @@ class BareApplicationIT {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Bare {
+
+	}
+
+	static class Staged {
+
+		@ClusterScheduled(cron = "@daily")
+		CompletionStage<Void> run() {
+			return new CompletableFuture<>();
+		}
+
+	}
+
+	static class Flowing {
+
+		@ClusterScheduled(cron = "@daily")
+		Flow.Publisher<Void> run() {
+			return new SubmissionPublisher<>();
+		}
 
 	}
 
