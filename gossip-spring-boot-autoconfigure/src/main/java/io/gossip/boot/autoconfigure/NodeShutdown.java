@@ -1,7 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,15 +35,18 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 
 	private final List<NodeParticipant> participants;
 
+	private final BeanCreationOrder creationOrder;
+
 	private final ConfigurableApplicationContext context;
 
 	private String beanName = "";
 
 	NodeShutdown(GossipNode node, NodeStarter starter, List<NodeParticipant> participants,
-			ConfigurableApplicationContext context) {
+			BeanCreationOrder creationOrder, ConfigurableApplicationContext context) {
 		this.node = node;
 		this.starter = starter;
 		this.participants = participants;
+		this.creationOrder = creationOrder;
 		this.context = context;
 	}
 
@@ -107,7 +109,7 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 	}
 
 	private void outliveOthers(ConfigurableListableBeanFactory beans) {
-		List<String> names = Arrays.asList(beans.getSingletonNames());
+		List<String> names = this.creationOrder.youngestFirst();
 		for (String name : names) {
 			// Spring does not know of these dependencies, because they were looked up.
 			Object bean = beans.getSingleton(name);
@@ -119,7 +121,6 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 		Set<String> needed = new HashSet<>();
 		addWithDependencies(this.beanName, beans, needed);
 		// This keeps Spring's order, in which the youngest bean is destroyed first.
-		Collections.reverse(names);
 		names.stream()
 			.filter((name) -> !needed.contains(name))
 			.forEach((name) -> beans.registerDependentBean(this.beanName, name));
