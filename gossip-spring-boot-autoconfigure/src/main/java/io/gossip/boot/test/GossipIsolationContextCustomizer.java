@@ -1,6 +1,7 @@
 package io.gossip.boot.test;
 
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +15,9 @@ import org.springframework.test.context.MergedContextConfiguration;
 
 /**
  * Adds the properties that isolate the node of a test from real clusters. They override
- * the configuration files, environment variables and system properties of the
- * application. Properties that the test itself sets, for example with
- * {@code @TestPropertySource}, override the isolation.
+ * the configuration files, environment variables, system properties and
+ * {@code spring.application.json} of the application. Properties that the test itself
+ * sets, for example with {@code @TestPropertySource}, override the isolation.
  */
 final class GossipIsolationContextCustomizer implements ContextCustomizer {
 
@@ -43,14 +44,13 @@ final class GossipIsolationContextCustomizer implements ContextCustomizer {
 		}
 		MutablePropertySources sources = environment.getPropertySources();
 		MapPropertySource isolation = new MapPropertySource(SOURCE_NAME, ISOLATION);
-		if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
-			// The properties that the test itself sets come before the system properties,
-			// so that they still override the isolation.
-			sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, isolation);
-		}
-		else {
-			sources.addLast(isolation);
-		}
+		// The properties that the test itself sets come before the first of these
+		// sources,
+		// so that they still override the isolation.
+		Stream.of("spring.application.json", StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)
+			.filter(sources::contains)
+			.findFirst()
+			.ifPresentOrElse((first) -> sources.addBefore(first, isolation), () -> sources.addLast(isolation));
 	}
 
 	// All instances are equal. Otherwise, Spring would create a new application context

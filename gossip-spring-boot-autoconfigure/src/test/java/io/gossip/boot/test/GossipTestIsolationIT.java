@@ -21,6 +21,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 
@@ -42,6 +43,24 @@ class GossipTestIsolationIT {
 			.isThrownBy(() -> new TestContextManager(Named.class).getTestContext().getApplicationContext())
 			.havingRootCause()
 			.withMessageContainingAll("node.name", "${pod-name}");
+	}
+
+	@Test
+	void aTestIsIsolatedFromTheApplicationJsonButKeepsItsOwnProperties() {
+		System.setProperty("spring.application.json", """
+				{"gossip": {"seeds": ["127.0.0.1:1"], "cluster": "json", "security": {"key": "%s"}}}""".formatted(KEY));
+		TestContext test = new TestContextManager(WithJson.class).getTestContext();
+		try {
+			assertThat(test.getApplicationContext().getBean(SeedProvider.class).seeds()).isEmpty();
+			GossipConfig config = test.getApplicationContext().getBean(GossipConfig.class);
+			assertThat(config.isEncrypted()).isFalse();
+			assertThat(config.get(Settings.CLUSTER)).isEqualTo("json");
+			assertThat(config.get(Settings.ADVERTISE_ADDRESS)).isEqualTo("192.0.2.7");
+		}
+		finally {
+			System.clearProperty("spring.application.json");
+			test.markApplicationContextDirty(null);
+		}
 	}
 
 	@Nested
@@ -201,6 +220,12 @@ class GossipTestIsolationIT {
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 	@ActiveProfiles({ "production", "named" })
 	static class Named {
+
+	}
+
+	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
+			properties = "gossip.transport.advertise-address=192.0.2.7")
+	static class WithJson {
 
 	}
 
