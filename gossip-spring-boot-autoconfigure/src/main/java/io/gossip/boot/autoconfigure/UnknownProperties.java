@@ -28,6 +28,7 @@ import org.springframework.boot.origin.Origin;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed} or the
@@ -89,7 +90,7 @@ final class UnknownProperties {
 					.filter(ROOT::isAncestorOf)
 					.filter((name) -> known.stream().noneMatch((each) -> each.accepts(name, isVariable)))
 					.flatMap((name) -> Stream.ofNullable(source.getConfigurationProperty(name)))
-					.filter((unknown) -> !(isVariable && isServiceLink(unknown)))
+					.filter((unknown) -> !(isVariable && isServiceLink(unknown)) && !isEmptyGroup(unknown, known))
 					.filter((unknown) -> !isUsedInPlaceholder(unknown.getName(), environment))
 					.forEach((unknown) -> found.computeIfAbsent(unknown.getName().toString(),
 							(name) -> isVariable ? variableWarning(unknown, known) : propertyWarning(unknown, known)));
@@ -119,6 +120,12 @@ final class UnknownProperties {
 			.map((meant) -> warning(variable, meant) + " Its environment variable is "
 					+ meant.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT) + ".")
 			.orElse(null);
+	}
+
+	/** YAML turns a group whose entries are commented out into an empty property. */
+	private static boolean isEmptyGroup(ConfigurationProperty property, List<Known> known) {
+		return ObjectUtils.isEmpty(property.getValue())
+				&& known.stream().anyMatch((each) -> property.getName().isAncestorOf(each.name));
 	}
 
 	private static boolean isServiceLink(ConfigurationProperty variable) {
