@@ -4,6 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,11 +32,12 @@ final class MeterReading implements DoubleSupplier {
 
 	private long lastNanos;
 
+	private boolean hasRead;
+
 	MeterReading(MeterRegistry registry, String name, LongSupplier nanoTime) {
 		this.registry = registry;
 		this.name = name;
 		this.nanoTime = nanoTime;
-		this.lastNanos = nanoTime.getAsLong();
 	}
 
 	/** Returns the number, {@code NaN} if there is no meter or nothing was recorded. */
@@ -49,13 +51,16 @@ final class MeterReading implements DoubleSupplier {
 		double count = now.count - this.last.count;
 		double total = now.total - this.last.total;
 		double seconds = (nowNanos - this.lastNanos) / SECOND_NANOS;
+		// A counter has a past at the first reading, and a function whenever it appears.
+		boolean hasBaseline = this.hasRead && now.functionCounters == this.last.functionCounters;
+		this.hasRead = true;
 		this.last = now;
 		this.lastNanos = nowNanos;
 		if (now.hasTotal) {
 			return (count > 0) ? total / count : Double.NaN;
 		}
 		if (now.hasCount) {
-			return (count >= 0) ? count / seconds : Double.NaN;
+			return (hasBaseline && count >= 0) ? count / seconds : Double.NaN;
 		}
 		return now.hasValue ? now.value : Double.NaN;
 	}
@@ -75,7 +80,10 @@ final class MeterReading implements DoubleSupplier {
 
 		private boolean hasValue;
 
+		private int functionCounters;
+
 		private void add(Meter meter) {
+			this.functionCounters += (meter instanceof FunctionCounter) ? 1 : 0;
 			if (meter instanceof Timer timer) {
 				add(Statistic.COUNT, (double) timer.count());
 				add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));

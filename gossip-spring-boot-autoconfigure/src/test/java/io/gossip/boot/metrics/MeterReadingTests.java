@@ -78,7 +78,26 @@ class MeterReadingTests {
 	}
 
 	@Test
+	void whatACounterHasCountedBeforeTheFirstReadingIsNoIncrease() {
+		this.registry.counter("meter").increment(5000);
+		assertThat(readAfter(1)).isNaN();
+		this.registry.counter("meter").increment(10);
+		assertThat(readAfter(2)).isEqualTo(5);
+	}
+
+	@Test
+	void whatAFunctionHasCountedBeforeItsRegistrationIsNoIncrease() {
+		AtomicLong count = new AtomicLong(5000);
+		readAfter(1);
+		this.registry.more().counter("meter", Tags.empty(), count);
+		assertThat(readAfter(1)).isNaN();
+		count.addAndGet(10);
+		assertThat(readAfter(2)).isEqualTo(5);
+	}
+
+	@Test
 	void aCounterIsItsIncreasePerSecond() {
+		assertThat(readAfter(1)).as("no meter yet").isNaN();
 		this.registry.counter("meter").increment(10);
 		assertThat(readAfter(2)).isEqualTo(5);
 		assertThat(readAfter(1)).isZero();
