@@ -82,6 +82,24 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	void thePageKeepsPollingIfTheJsonContainsNulls() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
+				"--management.endpoints.jackson.isolated-json-mapper=false")) {
+			assertThat(TestNode.get(one, "/actuator/gossip").body()).contains(":null");
+			open(one);
+			// An answer has no members if they are the same as in the previous one.
+			TestNode.await("several answers", () -> browser
+				.evaluate("performance.getEntriesByType('resource').filter((each) => /known=./.test(each.name)).length")
+				.asInt() >= 3);
+			try (ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one))) {
+				TestNode.awaitAlive(two, 2);
+				browser.await("#headline", "All 2 members are healthy");
+			}
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
 	void theWatchedKeysAreShownWithTheirOwnersOrTheReasonForHavingNone() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
 			TestNode.cluster(one).ownership().watch("importer");

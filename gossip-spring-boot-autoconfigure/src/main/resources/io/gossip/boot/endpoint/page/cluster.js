@@ -37,8 +37,9 @@ async function ask() {
 	const text = await response.text();
 	state.answeredAt = performance.now();
 	const { members, events } = state.answer ?? {};
-	state.answer = { members, events, ...JSON.parse(text) };
-	state.cluster = read(state.answer);
+	// Actuator leaves out nulls, unless it is set to use the application's JSON mapper.
+	const answer = { members, events, ...JSON.parse(text, (key, value) => value ?? undefined) };
+	Object.assign(state, { answer, cluster: read(answer) });
 	return undefined;
 }
 
