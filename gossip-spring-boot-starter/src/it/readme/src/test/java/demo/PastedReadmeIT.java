@@ -3,6 +3,7 @@ package demo;
 import java.time.Duration;
 
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.SlowMachine;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.http.MediaType;
@@ -48,6 +49,7 @@ class PastedReadmeIT {
 			assertThat(loads()).isEqualTo(before);
 			RestClient.create().post().uri("http://localhost:8081/price?item=tea&cents=350").retrieve().toBodilessEntity();
 			await().atMost(Duration.ofSeconds(60)).until(() -> loads() > before);
+			assertThat(SlowMachine.unexplainedIn(first.output())).isEmpty();
 
 			second.stop();
 			first.awaitOutput(" is gone");
