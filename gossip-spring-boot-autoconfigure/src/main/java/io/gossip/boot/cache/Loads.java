@@ -54,8 +54,7 @@ final class Loads {
 		this.loads.put(load.id, load);
 		this.loadsByHash.computeIfAbsent(load.id.hash, (absent) -> new HashSet<>()).add(load);
 		if (this.loads.size() > MAX_LOADS) {
-			// Keys that have been changed may have become equal, so the map chooses the
-			// load.
+			// Changed keys may have become equal, so this can remove a younger load.
 			abandon(Objects.requireNonNull(this.loads.remove(this.loads.keySet().iterator().next())));
 		}
 		return load;

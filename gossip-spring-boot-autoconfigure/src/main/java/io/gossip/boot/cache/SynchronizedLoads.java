@@ -1,9 +1,11 @@
 package io.gossip.boot.cache;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -22,10 +24,9 @@ final class SynchronizedLoads {
 	private final Loads loads;
 
 	/**
-	 * The running loads by the hash code of their key, which a loader may change. Keys
-	 * with the same hash code are loaded in turn, as in the cache itself.
+	 * The running loads by the first hash code of their key, which a loader may change.
 	 */
-	private final Map<Integer, Flight> flights = new ConcurrentHashMap<>();
+	private final Map<Integer, List<Flight>> flights = new HashMap<>();
 
 	private final AtomicLong completedLoads = new AtomicLong();
 
@@ -47,9 +48,7 @@ final class SynchronizedLoads {
 			if (value != null) {
 				return (T) value.get();
 			}
-			Flight flight = this.flights.compute(key.hashCode(),
-					(hash, running) -> (running != null && running.mayBeJoined()) ? running
-							: new Flight(hash, Thread.currentThread(), this.loads.begin(new Object(), key)));
+			Flight flight = joinOrBegin(key);
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,
@@ -61,6 +60,26 @@ final class SynchronizedLoads {
 		}
 	}
 
+	private synchronized Flight joinOrBegin(Object key) {
+		int hash = key.hashCode();
+		List<Flight> ofHash = this.flights.computeIfAbsent(hash, (absent) -> new ArrayList<>());
+		for (Flight running : ofHash) {
+			if (running.mayBeJoined() && running.key.equals(key)) {
+				return running;
+			}
+		}
+		Flight flight = new Flight(key, hash, this.loads.begin(new Object(), key));
+		ofHash.add(flight);
+		return flight;
+	}
+
+	private synchronized void remove(Flight flight) {
+		this.flights.computeIfPresent(flight.hash, (hash, ofHash) -> {
+			ofHash.remove(flight);
+			return ofHash.isEmpty() ? null : ofHash;
+		});
+	}
+
 	private @Nullable Object runLoad(Object key, Flight flight, Callable<?> loader,
 			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
 		try {
@@ -69,13 +88,16 @@ final class SynchronizedLoads {
 				return found.get();
 			}
 			Object value = call(key, loader);
-			store.accept(flight.load, value);
+			// The load would have missed an invalidation of a key that it has changed.
+			if (key.hashCode() == flight.hash) {
+				store.accept(flight.load, value);
+			}
 			return value;
 		}
 		finally {
 			this.loads.end(flight.load);
 			this.completedLoads.incrementAndGet();
-			this.flights.remove(flight.hash, flight);
+			remove(flight);
 			flight.completed.complete(null);
 		}
 	}
@@ -92,17 +114,19 @@ final class SynchronizedLoads {
 	/** A running load. */
 	private static final class Flight {
 
-		private final int hash;
+		private final Thread thread = Thread.currentThread();
 
-		private final Thread thread;
+		private final Object key;
+
+		private final int hash;
 
 		private final Loads.Load load;
 
 		private final CompletableFuture<Void> completed = new CompletableFuture<>();
 
-		private Flight(int hash, Thread thread, Loads.Load load) {
+		private Flight(Object key, int hash, Loads.Load load) {
+			this.key = key;
 			this.hash = hash;
-			this.thread = thread;
 			this.load = load;
 		}
 
