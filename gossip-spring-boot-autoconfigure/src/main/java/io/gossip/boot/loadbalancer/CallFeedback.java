@@ -2,7 +2,6 @@ package io.gossip.boot.loadbalancer;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.HttpRetryException;
 
 import io.gossip.Member;
 import io.gossip.boot.discovery.MemberInstance;
@@ -60,7 +59,7 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 		if (failure != null) {
 			this.outliers.onFailure(member, context.getLoadBalancerRequest(), failure);
 		}
-		else if (thrown == null && context.status() == CompletionContext.Status.SUCCESS) {
+		else if (thrown == null) {
 			this.outliers.onAnswer(member, context.getLoadBalancerRequest());
 		}
 	}
@@ -82,8 +81,7 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 		boolean isUnanswered = false;
 		Throwable cause = thrown;
 		for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-			// HttpURLConnection throws the second if a POST is answered with a redirect.
-			if (cause instanceof InterruptedException || cause instanceof HttpRetryException) {
+			if (cause instanceof InterruptedException) {
 				return null;
 			}
 			// Some clients also throw a ConnectException if the connection attempt times

@@ -1,6 +1,7 @@
 package io.gossip.boot.loadbalancer;
 
 import java.io.IOException;
+import java.net.HttpRetryException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,10 @@ record CallOutcome(@Nullable HttpStatusCode status, @Nullable Throwable thrown) 
 		.isPresent("org.springframework.web.servlet.function.ServerResponse", CallOutcome.class.getClassLoader());
 
 	static CallOutcome of(CompletionContext<?, ?, ?> context) {
+		if (context.getThrowable() instanceof HttpRetryException answer) {
+			// Feign's default client cannot follow the redirect of a POST.
+			return new CallOutcome(HttpStatusCode.valueOf(answer.responseCode()), null);
+		}
 		try {
 			return new CallOutcome(statusOf(context.getClientResponse()), context.getThrowable());
 		}

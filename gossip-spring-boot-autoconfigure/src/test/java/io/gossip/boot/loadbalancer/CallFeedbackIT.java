@@ -2,6 +2,7 @@ package io.gossip.boot.loadbalancer;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpRetryException;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import io.gossip.Member;
@@ -25,6 +27,8 @@ import io.gossip.boot.discovery.OutlierDetector.Failure;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -33,6 +37,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
@@ -56,6 +61,7 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunctions;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.servlet.function.ServerResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -174,6 +180,31 @@ class CallFeedbackIT {
 			ServiceInstance other = new DefaultServiceInstance("two", "shop", "10.0.0.8", 80, false);
 			assertThat(latencies.quicker(instance, other, 1)).isSameAs(other);
 		}
+	}
+
+	/** A call that merely does not count as failed would look as if it were hanging. */
+	@Test
+	void aRedirectThatFeignCannotFollowIsAnAnswer() {
+		assertThat(CallOutcome.of(new CompletionContext<>(CompletionContext.Status.FAILED,
+				new HttpRetryException("cannot retry due to redirection", 303), new DefaultRequest<>(),
+				new EmptyResponse())))
+			.isEqualTo(new CallOutcome(HttpStatus.SEE_OTHER, null));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "401, true", "404, true", "429, false", "500, false" })
+	void aQuickAnswerAttractsCallsUnlessItIsAServerErrorOr429(int status, boolean attracts) {
+		AtomicLong nanos = new AtomicLong();
+		CallLatencies latencies = new CallLatencies(nanos::get);
+		LatencyFeedback feedback = new LatencyFeedback(latencies);
+		ServiceInstance quick = new DefaultServiceInstance("one", "shop", "10.0.0.7", 80, false);
+		ServiceInstance other = new DefaultServiceInstance("two", "shop", "10.0.0.8", 80, false);
+		Request<Object> request = new DefaultRequest<>();
+		feedback.onStartRequest(request, new DefaultResponse(quick));
+		nanos.addAndGet(1000);
+		feedback.onComplete(new CompletionContext<>(CompletionContext.Status.SUCCESS, request,
+				new DefaultResponse(quick), ServerResponse.status(status).build()));
+		assertThat(latencies.quicker(other, quick, 20_000)).isSameAs(attracts ? quick : other);
 	}
 
 	@Test
