@@ -45,8 +45,7 @@ final class GossipIsolationContextCustomizer implements ContextCustomizer {
 		MutablePropertySources sources = environment.getPropertySources();
 		MapPropertySource isolation = new MapPropertySource(SOURCE_NAME, ISOLATION);
 		// The properties that the test itself sets come before the first of these
-		// sources,
-		// so that they still override the isolation.
+		// sources, so that they still override the isolation.
 		Stream.of("spring.application.json", StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)
 			.filter(sources::contains)
 			.findFirst()
