@@ -25,6 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +63,11 @@ class BeanDestructionIT {
 
 	private static List<String> destructionOrder(ApplicationContextRunner runner) {
 		List<String> destroyed = new ArrayList<>();
-		runner.run((context) -> context.getBean(Lookups.class).onDestruction = destroyed::add);
+		runner.run((context) -> {
+			Lookups lookups = context.getBean(Lookups.class);
+			lookups.onDestruction = destroyed::add;
+			lookups.firstUse.run();
+		});
 		return destroyed;
 	}
 
@@ -71,17 +76,19 @@ class BeanDestructionIT {
 
 		private Consumer<String> onDestruction;
 
+		private Runnable firstUse;
+
 		@Bean
 		Part reports(BeanFactory beans) {
 			return new Part(() -> beans.getBean("pool"), () -> this.onDestruction.accept("reports"));
 		}
 
 		@Bean
-		Part pool(BeanFactory beans) {
+		Part pool(BeanFactory beans, @Lazy List<Audit> audits) {
+			this.firstUse = audits::size;
 			return new Part(() -> beans.getBean("&clients"), () -> this.onDestruction.accept("pool"));
 		}
 
-		/** Its product is created last, which does not make the factory younger. */
 		@Bean
 		AbstractFactoryBean<String> clients() {
 			return new AbstractFactoryBean<>() {
@@ -109,6 +116,15 @@ class BeanDestructionIT {
 			return new Part(() -> beans.getBean("clients"), () -> this.onDestruction.accept("mailer"));
 		}
 
+		/** It has no destroy method, and the older pool comes to depend on it. */
+		@Bean
+		Audit audit() {
+			return new Audit();
+		}
+
+	}
+
+	record Audit() {
 	}
 
 	record Part(Runnable initialization, Runnable destruction) implements InitializingBean, DisposableBean {

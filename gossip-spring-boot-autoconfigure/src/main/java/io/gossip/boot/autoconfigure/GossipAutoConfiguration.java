@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -197,16 +196,8 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	static BeanCreationOrder gossipBeanCreationOrder(ConfigurableListableBeanFactory beans) {
-		return new BeanCreationOrder(beans);
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(GossipNode.class)
-	NodeShutdown gossipNodeShutdown(GossipNode node, NodeStarter starter, BeanCreationOrder creationOrder,
-			ConfigurableApplicationContext context) {
-		return new NodeShutdown(node, starter, participantsOf(context), creationOrder, context);
+	NodeShutdown gossipNodeShutdown(GossipNode node, NodeStarter starter, ConfigurableApplicationContext context) {
+		return new NodeShutdown(node, starter, participantsOf(context), context);
 	}
 
 	/** Shares the gauges late, so that they can depend on the cluster themselves. */

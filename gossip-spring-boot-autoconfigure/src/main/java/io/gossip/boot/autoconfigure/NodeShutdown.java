@@ -1,8 +1,10 @@
 package io.gossip.boot.autoconfigure;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -11,6 +13,7 @@ import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.config.SeedProvider;
 import io.gossip.node.GossipNode;
 
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -29,24 +32,24 @@ import org.springframework.context.SmartLifecycle;
  */
 final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBean {
 
+	/** A private field of Spring's {@code DefaultSingletonBeanRegistry}. */
+	private static final String DISPOSABLE_BEANS = "disposableBeans";
+
 	private final GossipNode node;
 
 	private final NodeStarter starter;
 
 	private final List<NodeParticipant> participants;
 
-	private final BeanCreationOrder creationOrder;
-
 	private final ConfigurableApplicationContext context;
 
 	private String beanName = "";
 
 	NodeShutdown(GossipNode node, NodeStarter starter, List<NodeParticipant> participants,
-			BeanCreationOrder creationOrder, ConfigurableApplicationContext context) {
+			ConfigurableApplicationContext context) {
 		this.node = node;
 		this.starter = starter;
 		this.participants = participants;
-		this.creationOrder = creationOrder;
 		this.context = context;
 	}
 
@@ -109,8 +112,7 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 	}
 
 	private void outliveOthers(ConfigurableListableBeanFactory beans) {
-		List<String> names = this.creationOrder.youngestFirst();
-		for (String name : names) {
+		for (String name : beans.getSingletonNames()) {
 			// Spring does not know of these dependencies, because they were looked up.
 			Object bean = beans.getSingleton(name);
 			if (bean instanceof NodeParticipant || bean instanceof SeedProvider
@@ -121,9 +123,28 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 		Set<String> needed = new HashSet<>();
 		addWithDependencies(this.beanName, beans, needed);
 		// This keeps Spring's order, in which the youngest bean is destroyed first.
+		List<String> names = disposableNames(beans);
+		Collections.reverse(names);
 		names.stream()
 			.filter((name) -> !needed.contains(name))
 			.forEach((name) -> beans.registerDependentBean(this.beanName, name));
+	}
+
+	/**
+	 * Returns the beans that Spring will destroy, the oldest first, for which it has no
+	 * API. Its list of singletons is only a fallback: that has another order if circular
+	 * references are allowed, and even a bean without a destroy method would make Spring
+	 * destroy its dependents early.
+	 */
+	private static List<String> disposableNames(ConfigurableListableBeanFactory beans) {
+		DirectFieldAccessor fields = new DirectFieldAccessor(beans);
+		if (fields.isReadableProperty(DISPOSABLE_BEANS)
+				&& fields.getPropertyValue(DISPOSABLE_BEANS) instanceof Map<?, ?> disposable) {
+			synchronized (disposable) {
+				return Arrays.asList(disposable.keySet().stream().map(String::valueOf).toArray(String[]::new));
+			}
+		}
+		return Arrays.asList(beans.getSingletonNames());
 	}
 
 	private static void addWithDependencies(String name, ConfigurableListableBeanFactory beans, Set<String> found) {
