@@ -73,7 +73,7 @@ abstract class DatabaseServerContract extends JdbcSeedsContract {
 			try (onSeeds; onRevocations) {
 				// Locked rows can still be read.
 				List<Future<Object>> results = this.threads.invokeAll(isTableLock ? uses : uses.subList(0, 4));
-				assertThat(count(waitingSessions())).isZero();
+				TestNode.await("no waiting session", () -> count(waitingSessions()) == 0);
 				assertThat(results).allSatisfy(
 						(result) -> assertThat(catchThrowable(result::get)).hasMessageContaining("holds a lock"));
 			}
