@@ -50,7 +50,8 @@ class MariaDbSeedsIT extends DatabaseServerContract {
 
 	@Override
 	String waitingSessions() {
-		return "SELECT COUNT(*) FROM information_schema.processlist WHERE info LIKE '%gossip_%' AND id <> CONNECTION_ID()";
+		return "SELECT COUNT(*) FROM information_schema.processlist"
+				+ " WHERE info LIKE '%gossip_%' AND id <> CONNECTION_ID()";
 	}
 
 }
