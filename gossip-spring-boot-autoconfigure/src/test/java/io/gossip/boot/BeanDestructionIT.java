@@ -85,7 +85,7 @@ class BeanDestructionIT {
 
 		@Bean
 		Part pool(BeanFactory beans, @Lazy List<Audit> audits) {
-			this.firstUse = audits::size;
+			this.firstUse = () -> assertThat(audits).hasSize(1);
 			return new Part(() -> beans.getBean("&clients"), () -> this.onDestruction.accept("pool"));
 		}
 
