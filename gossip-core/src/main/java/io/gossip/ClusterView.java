@@ -53,9 +53,9 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Returns whether a member can receive requests and own keys, which requires that it
-	 * is ready, in service, not revoked, not shutting down and not in an unreachable
-	 * zone.
+	 * Returns whether a member can take on work, which requires that it is ready, in
+	 * service, not revoked, not shutting down and not in an unreachable zone. It can then
+	 * own keys, but only {@link #instancesOf} says whether it can be called.
 	 * @param member one of the {@link #members()} of this view
 	 */
 	default boolean isAvailable(Member member) {
@@ -64,11 +64,12 @@ public interface ClusterView {
 
 	/**
 	 * Returns the instances of a service that can take requests, ordered by name. They
-	 * are {@linkplain #isAvailable available}, publish a valid HTTP address and are not
-	 * suspected. If more than half of them are suspected, this node's own network is the
-	 * likelier culprit, so the suspects are returned as well. In a cluster with
-	 * certificates, an instance is returned only once it has presented its certificate,
-	 * which usually takes a fraction of a second.
+	 * are {@linkplain #isAvailable available}, publish a valid HTTP address, and are
+	 * neither {@linkplain ServiceMetadata#UNREGISTERED unregistered} nor suspected. If
+	 * more than half of them are suspected, this node's own network is the likelier
+	 * culprit, so the suspects are returned as well. In a cluster with certificates, an
+	 * instance is returned only once it has presented its certificate, which usually
+	 * takes a fraction of a second.
 	 * @param service the {@linkplain Member#service() service} of the instances
 	 */
 	default List<Member> instancesOf(String service) {

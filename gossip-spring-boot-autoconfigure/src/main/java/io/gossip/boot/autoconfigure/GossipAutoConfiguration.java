@@ -8,6 +8,7 @@ import io.gossip.ClusterValues;
 import io.gossip.Gauges;
 import io.gossip.GossipCluster;
 import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
@@ -230,6 +231,18 @@ public final class GossipAutoConfiguration {
 		// Without a SpringApplication, which registers its arguments as a bean, nothing
 		// will ever publish that the application is ready.
 		return new Readiness(node, check, context, arguments.getIfAvailable() == null);
+	}
+
+	/** Others can call this instance even if it does not use discovery itself. */
+	@Bean
+	@Lazy(false)
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	NodeParticipant gossipInitialRegistration(GossipNode node, Environment environment) {
+		if (!environment.getProperty("spring.cloud.service-registry.auto-registration.enabled", Boolean.class, true)) {
+			node.services().putLibraryMetadata(ServiceMetadata.UNREGISTERED, "true");
+		}
+		return new NodeParticipant() {
+		};
 	}
 
 	@Bean

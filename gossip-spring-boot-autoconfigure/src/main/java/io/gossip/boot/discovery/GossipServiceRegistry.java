@@ -25,11 +25,8 @@ final class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>
 
 	private final GossipNode node;
 
-	GossipServiceRegistry(GossipNode node, boolean isRegistered) {
+	GossipServiceRegistry(GossipNode node) {
 		this.node = node;
-		if (!isRegistered) {
-			deregister(null);
-		}
 	}
 
 	@Override
@@ -54,14 +51,15 @@ final class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>
 	}
 
 	/**
-	 * Returns the status, such as {@code UP}, or {@code UNREGISTERED} if the node is not
-	 * registered.
+	 * Returns the status, with {@code UNREGISTERED} in place of {@code UP} if the node is
+	 * not registered. Any other status takes precedence, because it also ends ownership.
 	 */
 	@Override
 	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" })
 	public <T> T getStatus(GossipRegistration registration) {
 		boolean isUnregistered = this.node.services().libraryMetadata().containsKey(ServiceMetadata.UNREGISTERED);
-		return (T) (isUnregistered ? "UNREGISTERED" : this.node.instanceStatus().name());
+		InstanceStatus status = this.node.instanceStatus();
+		return (T) ((isUnregistered && status == InstanceStatus.UP) ? "UNREGISTERED" : status.name());
 	}
 
 	@Override

@@ -18,8 +18,8 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfi
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Fallback;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
@@ -36,17 +36,15 @@ import org.springframework.core.env.Environment;
 @ConditionalOnSwitch({ "enabled", "discovery.enabled" })
 public final class GossipServiceRegistryAutoConfiguration {
 
-	private static final String AUTO_REGISTRATION = "spring.cloud.service-registry.auto-registration.enabled";
-
 	GossipServiceRegistryAutoConfiguration() {
 	}
 
 	@Bean
 	@Fallback
-	@Lazy(false)
+	@DependsOn("gossipInitialRegistration")
 	@ConditionalOnMissingBean
-	GossipServiceRegistry gossipServiceRegistry(GossipNode node, Environment environment) {
-		return new GossipServiceRegistry(node, environment.getProperty(AUTO_REGISTRATION, Boolean.class, true));
+	GossipServiceRegistry gossipServiceRegistry(GossipNode node) {
+		return new GossipServiceRegistry(node);
 	}
 
 	@Bean
@@ -62,7 +60,8 @@ public final class GossipServiceRegistryAutoConfiguration {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = "org.springframework.boot.web.server.context.WebServerInitializedEvent")
-	@ConditionalOnBooleanProperty(name = AUTO_REGISTRATION, matchIfMissing = true)
+	@ConditionalOnBooleanProperty(name = "spring.cloud.service-registry.auto-registration.enabled",
+			matchIfMissing = true)
 	static class AutoRegistrationConfiguration {
 
 		@Bean

@@ -22,6 +22,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
@@ -258,7 +259,8 @@ public class OutlierDetector {
 		return current.find(callee.member.id())
 			.filter((status) -> status.state() == MemberState.ALIVE)
 			.map(MemberStatus::member)
-			.filter((member) -> member.startId() == callee.member.startId() && current.isAvailable(member));
+			.filter((member) -> member.startId() == callee.member.startId() && current.isAvailable(member)
+					&& !member.metadata().containsKey(ServiceMetadata.UNREGISTERED));
 	}
 
 	/** Ejects the members whose calls hang, and updates the warnings. */

@@ -96,10 +96,11 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			return "restart";
 		}
 		Availability availability = Availability.declaredBy(after);
-		if (availability != Availability.declaredBy(before)) {
-			// A worker that has become ready is not available for calls, but is ready
-			// too.
-			boolean isReady = availability == Availability.AVAILABLE || availability == Availability.NO_PORT;
+		Availability previous = Availability.declaredBy(before);
+		if (availability != previous) {
+			// A worker becomes ready too, although it gets no calls.
+			boolean isReady = availability == Availability.AVAILABLE || availability == Availability.NO_PORT
+					|| (availability == Availability.UNREGISTERED && previous != Availability.AVAILABLE);
 			return isReady ? "ready" : Formats.settingValue(availability);
 		}
 		if (!before.address().equals(after.address())) {

@@ -175,21 +175,6 @@ class GossipCloudAutoConfigurationIT {
 	}
 
 	@Test
-	void anInstanceThatDoesNotRegisterItselfSaysSo() {
-		this.runner.withPropertyValues("spring.cloud.service-registry.auto-registration.enabled=false")
-			.run((context) -> {
-				assertThat(context).doesNotHaveBean(GossipAutoServiceRegistration.class);
-				GossipCluster cluster = context.getBean(GossipCluster.class);
-				GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
-				GossipRegistration registration = context.getBean(GossipRegistration.class);
-				assertThat(cluster.view().isAvailable(cluster.localMember())).isFalse();
-				assertThat(registry.<String>getStatus(registration)).isEqualTo("UNREGISTERED");
-				registry.register(registration);
-				assertThat(cluster.view().isAvailable(cluster.localMember())).isTrue();
-			});
-	}
-
-	@Test
 	void theInitialStatusOutlastsTheRegistrationUntilAnOperatorChangesIt() {
 		this.runner.withPropertyValues("gossip.discovery.initial-status=OUT_OF_SERVICE").run((context) -> {
 			GossipCluster cluster = context.getBean(GossipCluster.class);

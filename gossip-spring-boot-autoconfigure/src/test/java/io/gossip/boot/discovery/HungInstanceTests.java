@@ -82,6 +82,15 @@ class HungInstanceTests {
 	}
 
 	@Test
+	void anInstanceThatDeregistersIsNoLongerReportedAsEjected() {
+		call(Duration.ofSeconds(12), this::firstHangs);
+		assertThat(this.outliers.ejected()).containsExactly(this.first);
+		this.world.node(1).gossipNode().services().putLibraryMetadata(ServiceMetadata.UNREGISTERED, "true");
+		this.world.run(Duration.ofSeconds(2));
+		assertThat(this.outliers.ejected()).isEmpty();
+	}
+
+	@Test
 	void aHungInstanceOfASlowServiceIsEjectedLater() {
 		Duration slow = Duration.ofSeconds(8);
 		call(MINUTE, (member) -> slow);

@@ -121,7 +121,7 @@ class BareApplicationIT {
 					"gossipUnknownProperties", "gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues",
 					"gossipGaugesBean", "gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues",
 					"gossipJobsBean", "gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay",
-					"gossipLoneReplicaWarning");
+					"gossipLoneReplicaWarning", "gossipInitialRegistration");
 		}
 	}
 

@@ -99,8 +99,8 @@ function lines(cluster, events) {
 
 /** Returns whether this node calls a member, and why not. */
 function calls(member) {
-	const reason = { AVAILABLE: '', NO_PORT: 'it has no port', ZONE_UNREACHABLE: 'its zone is unreachable' }[member.availability]
-		?? look(member).word;
+	const reason = { AVAILABLE: '', NO_PORT: 'it has no port', UNREGISTERED: 'it is not registered',
+		ZONE_UNREACHABLE: 'its zone is unreachable' }[member.availability] ?? look(member).word;
 	if (member.getsCalls) {
 		return reason ? `yes, although ${reason}` : 'yes';
 	}

@@ -21,6 +21,7 @@ const KINDS = {
 	ready: ['alive', 'is ready', 'are ready'],
 	...Object.fromEntries(Object.entries(REASONS)
 		.map(([reason, [symbol, , ...words]]) => [reason.toLowerCase().replaceAll('_', '-'), [symbol, ...words]])),
+	unregistered: ['idle', 'has deregistered', 'have deregistered'],
 	address: ['alive', 'has moved', 'have moved'],
 	certificate: ['alive', 'presented its certificate', 'presented their certificates'],
 	metadata: ['alive', 'changed its metadata', 'changed their metadata'],
