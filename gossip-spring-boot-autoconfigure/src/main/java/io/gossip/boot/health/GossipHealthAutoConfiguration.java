@@ -17,7 +17,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -56,11 +59,12 @@ public final class GossipHealthAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnBean(HealthEndpoint.class)
+	@ConditionalOnBean({ HealthEndpoint.class, HealthEndpointGroups.class })
 	@ConditionalOnMissingBean(ReadinessCheck.class)
 	@ConditionalOnSwitch("discovery.readiness")
-	ReadinessGroup gossipReadinessGroup(HealthEndpoint endpoint) {
-		return new ReadinessGroup(endpoint);
+	ReadinessGroup gossipReadinessGroup(HealthEndpoint endpoint, HealthEndpointGroups groups,
+			ObjectProvider<ApplicationAvailability> availability) {
+		return new ReadinessGroup(endpoint, groups, availability.getIfUnique(ApplicationAvailabilityBean::new));
 	}
 
 }
