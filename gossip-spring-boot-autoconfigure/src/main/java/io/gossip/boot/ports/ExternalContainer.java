@@ -31,11 +31,6 @@ final class ExternalContainer {
 				&& !context.getBean(SERVLET_CONTEXT).getClass().getName().contains("Mock");
 	}
 
-	static String contextPath(ApplicationContext context) {
-		// The name of a web application context is its context path.
-		return context.getApplicationName();
-	}
-
 	/**
 	 * Returns the HTTP connector of a Tomcat, or its HTTPS connector if it has no other.
 	 * The Servlet API reveals the port only in a request, but Tomcat has an MBean for it.

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -56,8 +55,9 @@ final class WebServerPorts extends PublishedPorts
 	@Override
 	public void onApplicationEvent(WebServerInitializedEvent event) {
 		int port = event.getWebServer().getPort();
-		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), "management")) {
-			publishManagementServer(port);
+		ApplicationContext server = event.getApplicationContext();
+		if (ActuatorPaths.isManagementServer(server)) {
+			publishManagementServer(server, port);
 		}
 		else if (port > 0) {
 			InetAddress bound = boundAddress("server.address");
@@ -65,7 +65,7 @@ final class WebServerPorts extends PublishedPorts
 				this.loopback = bound.isLoopbackAddress() ? bound.getHostAddress() : null;
 				publish(ServiceMetadata.HTTP_HOST, property("server.address"));
 			}
-			publishServer(port, isSecure("server"), property("server.servlet.context-path"));
+			publishServer(server, port, isSecure("server"));
 			// The node may have joined before this bean existed.
 			this.node.cluster().view().members().forEach(this::withdrawIfUnreachableFor);
 		}
@@ -77,13 +77,12 @@ final class WebServerPorts extends PublishedPorts
 		if (!ExternalContainer.hosts(this.context)) {
 			return;
 		}
-		String contextPath = ExternalContainer.contextPath(this.context);
 		ExternalContainer.Connector connector = ExternalContainer.connector();
 		if (this.node.config().find(Settings.HTTP_PORT).isPresent()) {
-			publishServer(0, false, contextPath);
+			publishServer(this.context, 0, false);
 		}
 		else if (connector != null) {
-			publishServer(connector.port(), connector.isSecure(), contextPath);
+			publishServer(this.context, connector.port(), connector.isSecure());
 		}
 		else {
 			this.node.services()
@@ -92,24 +91,15 @@ final class WebServerPorts extends PublishedPorts
 		}
 	}
 
-	private void publishServer(int port, boolean isSecure, String contextPath) {
+	private void publishServer(ApplicationContext server, int port, boolean isSecure) {
 		if (isSecure) {
 			publish(ServiceMetadata.SECURE, "true");
 		}
-		if (!hasManagementServer()) {
-			publishManagementPath(contextPath + "/" + property("spring.mvc.servlet.path") + "/"
-					+ property("spring.webflux.base-path"));
-		}
+		publishManagementPath(server);
 		publish(ServiceMetadata.HTTP_PORT, port);
 	}
 
-	private boolean hasManagementServer() {
-		Integer port = this.environment.getProperty("management.server.port", Integer.class);
-		return port != null
-				&& (port == 0 || !port.equals(this.environment.getProperty("server.port", Integer.class, 8080)));
-	}
-
-	private void publishManagementServer(int port) {
+	private void publishManagementServer(ApplicationContext server, int port) {
 		if (boundAddress("management.server.address") != null) {
 			publish(ServiceMetadata.MANAGEMENT_ADDRESS, property("management.server.address"));
 		}
@@ -119,15 +109,14 @@ final class WebServerPorts extends PublishedPorts
 		if (isSecure || isSecure("server") || this.node.config().find(Settings.HTTP_SECURE).isPresent()) {
 			publish(ServiceMetadata.MANAGEMENT_SCHEME, isSecure ? "https" : "http");
 		}
-		publishManagementPath(property("management.server.base-path"));
+		publishManagementPath(server);
 		publish(ServiceMetadata.MANAGEMENT_PORT, port);
 	}
 
-	private void publishManagementPath(String prefix) {
-		String base = this.environment.getProperty("management.endpoints.web.base-path", USUAL_MANAGEMENT_PATH);
-		String path = ("/" + prefix + "/" + base).replaceAll("/+", "/").replaceAll("(?<=.)/$", "");
-		if (!path.equals(USUAL_MANAGEMENT_PATH)) {
-			publish(ServiceMetadata.MANAGEMENT_PATH, path);
+	private void publishManagementPath(ApplicationContext server) {
+		String path = ActuatorPaths.basePath(server);
+		if (path != null && !path.equals(USUAL_MANAGEMENT_PATH)) {
+			publish(ServiceMetadata.MANAGEMENT_PATH, path.isEmpty() ? "/" : path);
 		}
 	}
 

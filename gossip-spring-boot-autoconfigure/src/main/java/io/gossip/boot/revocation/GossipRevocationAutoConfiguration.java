@@ -21,11 +21,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 import org.springframework.web.server.WebFilter;
 
 /**
@@ -69,10 +69,6 @@ public final class GossipRevocationAutoConfiguration {
 		return new RevocableAvailability(revocations);
 	}
 
-	private static OpenPaths openPaths(String servletPath, Environment environment) {
-		return new OpenPaths(servletPath, environment.getProperty("management.endpoints.web.base-path", "/actuator"));
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(Filter.class)
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
@@ -80,9 +76,8 @@ public final class GossipRevocationAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "gossipRevocationFilter")
-		RevocationFilter gossipRevocationFilter(Revocations revocations, Environment environment) {
-			return new RevocationFilter(revocations,
-					openPaths(environment.getProperty("spring.mvc.servlet.path", ""), environment));
+		RevocationFilter gossipRevocationFilter(Revocations revocations, ApplicationContext context) {
+			return new RevocationFilter(revocations, new OpenPaths(context));
 		}
 
 	}
@@ -94,8 +89,8 @@ public final class GossipRevocationAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "gossipRevocationWebFilter")
-		RevocationWebFilter gossipRevocationWebFilter(Revocations revocations, Environment environment) {
-			return new RevocationWebFilter(revocations, openPaths("", environment));
+		RevocationWebFilter gossipRevocationWebFilter(Revocations revocations, ApplicationContext context) {
+			return new RevocationWebFilter(revocations, context);
 		}
 
 	}

@@ -1,14 +1,29 @@
 package io.gossip.boot.revocation;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import io.gossip.boot.ports.ActuatorPaths;
+
+import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoint;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
+import org.springframework.http.server.PathContainer;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.util.pattern.PathPattern;
+import org.springframework.web.util.pattern.PathPatternParser;
 
 /**
- * The paths that a revoked instance still answers: those of the actuator, and the probes
- * that Spring Boot can add to the main port. Otherwise, nobody could see why the instance
- * refuses, and Kubernetes would restart it again and again.
+ * The paths that one server of a revoked instance still answers: those of Actuator,
+ * including the additional paths of health groups. Otherwise, nobody could see why the
+ * instance refuses, and Kubernetes would restart it again and again.
  */
 final class OpenPaths {
 
@@ -18,35 +33,55 @@ final class OpenPaths {
 	 */
 	static final int FILTER_ORDER = Ordered.HIGHEST_PRECEDENCE + 10;
 
-	private static final String ROOT = "/";
+	/** Found on first use, because servlet filters are created before the endpoints. */
+	private final Supplier<List<PathPattern>> patterns;
 
-	private final List<String> paths = new ArrayList<>(List.of("/livez", "/readyz"));
-
-	/**
-	 * Creates the paths.
-	 * @param servlet the path of the dispatcher servlet, such as {@code /}
-	 * @param actuator the base path of the actuator below it
-	 */
-	OpenPaths(String servlet, String actuator) {
-		String path = withoutSlash(servlet) + withoutSlash(actuator);
-		if (!withoutSlash(actuator).isEmpty()) {
-			this.paths.add(path);
-		}
+	OpenPaths(ApplicationContext server) {
+		this.patterns = SingletonSupplier.of(() -> ActuatorPaths.IS_PRESENT ? find(server) : List.of());
 	}
 
-	private static String withoutSlash(String path) {
-		return path.endsWith(ROOT) ? path.substring(0, path.length() - 1) : path;
+	private static List<PathPattern> find(ApplicationContext server) {
+		PathMappedEndpoints endpoints = server.getBeanProvider(PathMappedEndpoints.class).getIfUnique();
+		if (endpoints == null) {
+			return List.of();
+		}
+		boolean isManagement = ActuatorPaths.isManagementServer(server);
+		WebServerNamespace namespace = isManagement ? WebServerNamespace.MANAGEMENT : WebServerNamespace.SERVER;
+		List<String> paths = new ArrayList<>();
+		endpoints.forEach((endpoint) -> paths.addAll(endpoint.getAdditionalPaths(namespace)));
+		if (ActuatorPaths.hasEndpoints(server)) {
+			if (!endpoints.getBasePath().isEmpty()) {
+				paths.add(endpoints.getBasePath() + "/**");
+			}
+			else {
+				endpoints.stream().flatMap(OpenPaths::pathsOf).forEach(paths::add);
+			}
+		}
+		if (isManagement) {
+			paths.add("/"); // the links to the endpoints, if there is no base path
+		}
+		String servlet = ActuatorPaths.servletPath(server);
+		return paths.stream()
+			.map((path) -> PathPatternParser.defaultInstance.parse((servlet + "/" + path).replaceAll("/+", "/")))
+			.toList();
+	}
+
+	/** A controller or servlet endpoint does not list its operations. */
+	private static Stream<String> pathsOf(PathMappedEndpoint endpoint) {
+		return (endpoint instanceof ExposableWebEndpoint web)
+				? web.getOperations().stream().map((operation) -> operation.getRequestPredicate().getPath())
+				: Stream.of(endpoint.getRootPath() + "/**");
 	}
 
 	/**
 	 * Returns whether the instance answers a request.
 	 * @param path the path within the application, as the client sent it. A path with
-	 * {@code ..}, or with {@code %}, which may stand for a dot, is not open, because it
-	 * may lead elsewhere
+	 * {@code ..} in any encoding is not open, because it may lead elsewhere
 	 */
 	boolean isOpen(String path) {
-		return !path.contains("..") && !path.contains("%")
-				&& this.paths.stream().anyMatch((open) -> path.equals(open) || path.startsWith(open + ROOT));
+		PathContainer parsed = PathContainer.parsePath(path);
+		return !StringUtils.uriDecode(path, StandardCharsets.UTF_8).contains("..")
+				&& this.patterns.get().stream().anyMatch((pattern) -> pattern.matches(parsed));
 	}
 
 }

@@ -1,8 +1,13 @@
 package io.gossip.boot.revocation;
 
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
 import io.gossip.revocation.Revocations;
 import reactor.core.publisher.Mono;
 
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ServerWebExchange;
@@ -17,11 +22,14 @@ final class RevocationWebFilter implements WebFilter, Ordered {
 
 	private final Revocations revocations;
 
-	private final OpenPaths open;
+	private final ApplicationContext context;
 
-	RevocationWebFilter(Revocations revocations, OpenPaths open) {
+	/** The server of a management port inherits this filter, but has other paths. */
+	private final Map<ApplicationContext, OpenPaths> open = new ConcurrentHashMap<>();
+
+	RevocationWebFilter(Revocations revocations, ApplicationContext context) {
 		this.revocations = revocations;
-		this.open = open;
+		this.context = context;
 	}
 
 	@Override
@@ -31,12 +39,17 @@ final class RevocationWebFilter implements WebFilter, Ordered {
 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-		if (this.revocations.isRefusing()
-				&& !this.open.isOpen(exchange.getRequest().getPath().pathWithinApplication().value())) {
+		if (this.revocations.isRefusing() && !isOpen(exchange)) {
 			exchange.getResponse().setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
 			return exchange.getResponse().setComplete();
 		}
 		return chain.filter(exchange);
+	}
+
+	private boolean isOpen(ServerWebExchange exchange) {
+		ApplicationContext server = Objects.requireNonNullElse(exchange.getApplicationContext(), this.context);
+		return this.open.computeIfAbsent(server, OpenPaths::new)
+			.isOpen(exchange.getRequest().getPath().pathWithinApplication().value());
 	}
 
 }

@@ -95,7 +95,9 @@ enum AutoConfigurationRule {
 		.because("only what uses NodeServices stops with the node and runs in virtual time")),
 
 	OPTIONAL_LIBRARIES_STAY_IN_THEIR_FEATURES((root) -> CompositeArchRule
-		.of(List.of(only("org.springframework.boot.actuate..", root, "endpoint", "revocation"),
+		.of(List.of(only("org.springframework.boot.actuate..", root, "endpoint", "revocation", "ports"),
+				only("org.springframework.boot.webmvc..", root, "ports"),
+				only("org.springframework.boot.jersey..", root, "ports"),
 				only("org.springframework.boot.health..", root, "health", "revocation"),
 				only("io.micrometer.core..", root, "metrics", "revocation", "cache"),
 				only("org.springframework.boot.web.server..", root, "ports"),

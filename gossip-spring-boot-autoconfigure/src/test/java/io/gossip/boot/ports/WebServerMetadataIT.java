@@ -33,6 +33,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.mock.web.MockServletContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -171,7 +172,10 @@ class WebServerMetadataIT {
 			}
 
 		};
-		return new ServletWebServerInitializedEvent(server, new ServletWebServerApplicationContext());
+		ServletWebServerApplicationContext context = new ServletWebServerApplicationContext();
+		context.setServletContext(new MockServletContext());
+		context.refresh();
+		return new ServletWebServerInitializedEvent(server, context);
 	}
 
 	@Test
