@@ -28,6 +28,8 @@ class GossipPage {
 	/** The folder of the page's files, on the classpath and below the endpoint. */
 	static final String FOLDER = "page";
 
+	private static final String HTML = "text/html;charset=UTF-8";
+
 	private static final Pattern NAME = Pattern.compile("[a-z]+\\.(css|js|svg)");
 
 	private static final Map<String, MimeType> TYPES = Map.of("css", MimeType.valueOf("text/css;charset=UTF-8"), "js",
@@ -50,10 +52,13 @@ class GossipPage {
 		}
 	}
 
-	/** Returns the page. */
-	@ReadOperation(produces = "text/html;charset=UTF-8")
-	public String page() {
-		return this.html;
+	/**
+	 * Returns the page. Its low source quality ({@code qs}) makes Jersey prefer JSON for
+	 * a client that accepts any type, and does not belong in the response.
+	 */
+	@ReadOperation(produces = HTML + ";qs=0.5")
+	public WebEndpointResponse<String> page() {
+		return new WebEndpointResponse<>(this.html, MimeType.valueOf(HTML));
 	}
 
 	/**

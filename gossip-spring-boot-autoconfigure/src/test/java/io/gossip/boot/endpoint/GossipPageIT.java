@@ -56,7 +56,7 @@ class GossipPageIT {
 	/** Checks that a browser gets the page and its files, and others get JSON. */
 	private static void assertThatPageIsAt(String url) throws IOException, InterruptedException {
 		HttpResponse<String> page = get(url, BROWSER);
-		assertThat(type(page)).startsWith("text/html");
+		assertThat(type(page)).isEqualTo("text/html;charset=UTF-8");
 		List<String> files = FILE.matcher(page.body()).results().map((MatchResult found) -> found.group(1)).toList();
 		assertThat(files).hasSize(3);
 		for (String file : files) {

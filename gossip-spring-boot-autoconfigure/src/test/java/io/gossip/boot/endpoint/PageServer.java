@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -54,7 +55,8 @@ final class PageServer implements AutoCloseable {
 		}
 		else {
 			boolean isPage = exchange.getRequestHeaders().getFirst("Accept").contains("text/html");
-			body = isPage ? this.page.page().getBytes(StandardCharsets.UTF_8) : this.answers.get(path[1]);
+			body = isPage ? Objects.requireNonNull(this.page.page().getBody()).getBytes(StandardCharsets.UTF_8)
+					: this.answers.get(path[1]);
 			type = isPage ? "text/html" : "application/json";
 		}
 		exchange.getResponseHeaders().set("Content-Type", type);
