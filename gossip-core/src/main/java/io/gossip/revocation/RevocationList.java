@@ -78,7 +78,7 @@ public final class RevocationList {
 
 	/**
 	 * Parses the stored form of a list. To allow editing by hand, every field but the
-	 * node name is optional.
+	 * node name is optional, and blank lines and byte order marks are ignored.
 	 * @param version the version of the text
 	 * @param text the text
 	 * @throws GossipException if the text is too long or has a line that is not valid
@@ -88,10 +88,13 @@ public final class RevocationList {
 			throw new GossipException("The list of revocations has more than " + MAX_BYTES + " characters");
 		}
 		SortedMap<String, Revocation> revocations = new TreeMap<>();
-		text.lines().filter((line) -> !line.isBlank()).forEach((line) -> {
-			Revocation revocation = revocation(line);
-			revocations.put(revocation.node(), revocation);
-		});
+		text.lines()
+			.map((line) -> line.replaceFirst("^\uFEFF", ""))
+			.filter((line) -> !line.isBlank())
+			.forEach((line) -> {
+				Revocation revocation = revocation(line);
+				revocations.put(revocation.node(), revocation);
+			});
 		return new RevocationList(version, revocations);
 	}
 

@@ -46,6 +46,12 @@ class RevocationListTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "\uFEFFnode-1\r\nnode-2", "\uFEFF\nnode-1\nnode-2", "node-1\n\uFEFFnode-2" })
+	void aByteOrderMarkHidesNoName(String text) {
+		assertThat(RevocationList.parse(1, text).revocations()).containsOnlyKeys("node-1", "node-2");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "node-1\tyesterday", "\t2026-01-31T12:00:00Z\tAnn\tno name" })
 	void aLineThatIsNotValidIsNamed(String line) {
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> RevocationList.parse(1, "a\n" + line))

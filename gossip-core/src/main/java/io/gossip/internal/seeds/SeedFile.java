@@ -31,7 +31,8 @@ final class SeedFile {
 		if (bytes.length > MAX_BYTES) {
 			throw new IOException("has more than " + MAX_BYTES + " bytes; a few seeds are enough");
 		}
-		List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+		// Some editors begin a file with a byte order mark.
+		List<String> lines = new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "").lines().toList();
 		if (lines.size() > MAX_LINES) {
 			throw new IOException("has more than " + MAX_LINES + " lines; a few seeds are enough");
 		}

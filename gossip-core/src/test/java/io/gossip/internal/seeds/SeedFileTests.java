@@ -27,6 +27,12 @@ class SeedFileTests {
 	}
 
 	@Test
+	void aByteOrderMarkIsNotPartOfTheFirstLine() throws Exception {
+		assertThat(SeedFile.read(file("\uFEFFa:1\r\nb:2"))).containsExactly("a:1", "b:2");
+		assertThat(SeedFile.read(file("\uFEFF# all\r\nb:2"))).containsExactly("b:2");
+	}
+
+	@Test
 	void aFileThatIsTooLargeIsRefusedAndNotTruncated() throws Exception {
 		String line = "a:1\n";
 		assertThat(SeedFile.read(file(line.repeat(SeedFile.MAX_LINES)))).hasSize(SeedFile.MAX_LINES);

@@ -93,6 +93,17 @@ class RevocationStoresIT {
 		}
 	}
 
+	@Test
+	void aZnodeWithoutDataUnderTheEncodedNameIsAnEmptyList() throws Exception {
+		try (TestingServer server = new TestingServer(); CuratorFramework client = client(server.getConnectString())) {
+			client.create().creatingParentsIfNeeded().forPath("/gossip/revocations/shop%3Aeu", null);
+			RevocationStore store = new ZooKeeperRevocationStore(client, "shop:eu");
+			assertThat(store.read()).isEqualTo(RevocationList.parse(1, ""));
+			assertThat(store.replace(store.read(), RevocationList.parse(2, "orders-3"))).isTrue();
+			assertThat(store.read().revocations()).containsOnlyKeys("orders-3");
+		}
+	}
+
 	private static CuratorFramework client(String servers) {
 		CuratorFramework client = ZooKeeperRevocationStore.client(servers);
 		client.start();

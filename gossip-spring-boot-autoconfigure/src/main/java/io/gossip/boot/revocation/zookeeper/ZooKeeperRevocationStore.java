@@ -91,7 +91,9 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 			return RevocationList.NONE;
 		}
 		byte[] text = this.client.getData().storingStatIn(stat).forPath(this.path);
-		return RevocationList.parse(stat.getVersion() + 1L, new String(text, StandardCharsets.UTF_8));
+		// A znode that zkCli.sh has created without data returns null.
+		return RevocationList.parse(stat.getVersion() + 1L,
+				(text != null) ? new String(text, StandardCharsets.UTF_8) : "");
 	}
 
 	/**
