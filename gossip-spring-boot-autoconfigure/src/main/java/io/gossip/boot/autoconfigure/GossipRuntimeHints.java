@@ -29,6 +29,13 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 	private static final List<String> IMPLEMENTATIONS = List.of("io.gossip.internal.protocol.wire.MemberRecord",
 			"io.gossip.internal.protocol.membership.TableView");
 
+	/** The classes that are looked up by name, to find out whether they are present. */
+	private static final List<String> OPTIONAL = List.of("io.netty.handler.ssl.SslHandler",
+			"io.netty.channel.IoHandler",
+			"org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType",
+			"org.springframework.boot.webmvc.autoconfigure.DispatcherServletPath",
+			"org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath");
+
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		ReflectionHints reflection = hints.reflection();
@@ -41,8 +48,7 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 		Setting.all().stream().map(Setting::type).filter(Class::isEnum).forEach(reflection::registerType);
 		reflection.registerType(TypeReference.of("com.sun.jndi.dns.DnsContextFactory"),
 				MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
-		reflection.registerTypeIfPresent(classLoader, "io.netty.handler.ssl.SslHandler");
-		reflection.registerTypeIfPresent(classLoader, "io.netty.channel.IoHandler");
+		OPTIONAL.forEach((name) -> reflection.registerTypeIfPresent(classLoader, name));
 	}
 
 }

@@ -37,7 +37,9 @@ public final class ActuatorPaths {
 
 	/** Returns whether this is the server of a separate management port. */
 	public static boolean isManagementServer(ApplicationContext server) {
-		return WebServerApplicationContext.hasServerNamespace(server, "management");
+		// In this order, because a WAR may lack Spring Boot's web server module.
+		return IS_PRESENT && ManagementPortType.get(server.getEnvironment()) == ManagementPortType.DIFFERENT
+				&& WebServerApplicationContext.hasServerNamespace(server, "management");
 	}
 
 	/**

@@ -6,6 +6,9 @@ import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath;
+import org.springframework.boot.webmvc.autoconfigure.DispatcherServletPath;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +24,8 @@ class GossipRuntimeHintsTests {
 		assertThat(hints.reflection().typeHints().map((hint) -> hint.getType().getName())).contains(
 				view.getClass().getName(), view.members().get(0).getClass().getName(),
 				GossipProperties.Discovery.class.getName(), Preset.class.getName(),
-				"com.sun.jndi.dns.DnsContextFactory");
+				"com.sun.jndi.dns.DnsContextFactory", ManagementPortType.class.getName(),
+				DispatcherServletPath.class.getName(), JerseyApplicationPath.class.getName());
 	}
 
 }
