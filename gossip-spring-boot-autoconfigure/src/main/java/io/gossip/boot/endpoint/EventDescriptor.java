@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.gossip.ClusterEvent;
@@ -99,8 +100,9 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 		Availability previous = Availability.declaredBy(before);
 		if (availability != previous) {
 			// A worker becomes ready too, although it gets no calls.
-			boolean isReady = availability == Availability.AVAILABLE || availability == Availability.NO_PORT
-					|| (availability == Availability.UNREGISTERED && previous != Availability.AVAILABLE);
+			Set<Availability> ready = Set.of(Availability.AVAILABLE, Availability.NO_PORT);
+			boolean isReady = ready.contains(availability)
+					|| (availability == Availability.UNREGISTERED && !ready.contains(previous));
 			return isReady ? "ready" : Formats.settingValue(availability);
 		}
 		if (!before.address().equals(after.address())) {
