@@ -37,10 +37,12 @@ final class OpenPaths {
 	private final Supplier<List<PathPattern>> patterns;
 
 	OpenPaths(ApplicationContext server) {
-		this.patterns = SingletonSupplier.of(() -> ActuatorPaths.IS_PRESENT ? find(server) : List.of());
+		// This depends on properties, which a refresh may change while the servers stay.
+		boolean hasEndpoints = ActuatorPaths.hasEndpoints(server);
+		this.patterns = SingletonSupplier.of(() -> ActuatorPaths.IS_PRESENT ? find(server, hasEndpoints) : List.of());
 	}
 
-	private static List<PathPattern> find(ApplicationContext server) {
+	private static List<PathPattern> find(ApplicationContext server, boolean hasEndpoints) {
 		PathMappedEndpoints endpoints = server.getBeanProvider(PathMappedEndpoints.class).getIfUnique();
 		if (endpoints == null) {
 			return List.of();
@@ -49,7 +51,7 @@ final class OpenPaths {
 		WebServerNamespace namespace = isManagement ? WebServerNamespace.MANAGEMENT : WebServerNamespace.SERVER;
 		List<String> paths = new ArrayList<>();
 		endpoints.forEach((endpoint) -> paths.addAll(endpoint.getAdditionalPaths(namespace)));
-		if (ActuatorPaths.hasEndpoints(server)) {
+		if (hasEndpoints) {
 			if (!endpoints.getBasePath().isEmpty()) {
 				paths.add(endpoints.getBasePath() + "/**");
 			}
@@ -61,7 +63,9 @@ final class OpenPaths {
 			paths.add("/"); // the links to the endpoints, if there is no base path
 		}
 		String servlet = ActuatorPaths.servletPath(server);
+		// Jersey also serves each path with a slash at its end.
 		return paths.stream()
+			.flatMap((path) -> path.contains("*") ? Stream.of(path) : Stream.of(path, path + "/"))
 			.map((path) -> PathPatternParser.defaultInstance.parse((servlet + "/" + path).replaceAll("/+", "/")))
 			.toList();
 	}

@@ -30,6 +30,7 @@ final class RevocationWebFilter implements WebFilter, Ordered {
 	RevocationWebFilter(Revocations revocations, ApplicationContext context) {
 		this.revocations = revocations;
 		this.context = context;
+		this.open.put(context, new OpenPaths(context));
 	}
 
 	@Override

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.servlet.ConfigurableServletWebServerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -108,6 +109,13 @@ class ActuatorPathsIT {
 	void theAdditionalPathOfAHealthGroupIsOpen(WebApplicationType type) throws Exception {
 		run(type, LIVENESS, LIVENESS_AT + "server:alive");
 		assertStatus("server", 200, "/alive");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	void aManagementPortThatARefreshHasAddedDoesNotCloseTheProbes(WebApplicationType type) throws Exception {
+		TestPropertyValues.of("management.server.port=9090").applyTo(start(type));
+		assertStatus("server", 200, "/actuator/health/liveness");
 	}
 
 	@Test

@@ -46,6 +46,7 @@ class JerseyTests {
 		assertThat(get(actuator + "/health/liveness", "*/*").statusCode()).isEqualTo(200);
 		assertThat(get(actuator + "/gossip", "application/json").body()).contains("REVOKED");
 		assertThat(get(Instances.address(shop) + prefix + "/livez", "*/*").statusCode()).isEqualTo(200);
+		assertThat(get(Instances.address(shop) + prefix + "/livez/", "*/*").statusCode()).isEqualTo(200);
 		assertThat(get(Instances.address(shop) + prefix + "/admin/users", "*/*").statusCode()).isEqualTo(503);
 	}
 
