@@ -97,7 +97,7 @@ public final class Healing {
 			if (this.peers.isAmong(SEEKERS)) {
 				int slot = recentlyFailed(nowNanos);
 				this.unrefused.merge(this.table.member(slot).id(), false, (earlier, now) -> true);
-				this.peers.askToRefuteOnNewConnection(slot);
+				this.peers.askToRefuteOverConnection(slot);
 			}
 		}
 		begin(nowNanos);

@@ -448,10 +448,19 @@ public final class PeerExchange {
 		sendOnNewConnection(seed);
 	}
 
-	/** Like {@link #askToRefute}, but on a new connection. */
-	public void askToRefuteOnNewConnection(int slot) {
+	/**
+	 * Like {@link #askToRefute}, but over a connection. That is a new one, unless a live
+	 * member has the same address and would lose the messages that are on their way.
+	 */
+	public void askToRefuteOverConnection(int slot) {
+		Address to = this.table.member(slot).address();
 		beginPing(slot, this.refutationSequence, RingNeighbours.NO_RING);
-		sendOnNewConnection(this.table.member(slot).address());
+		if (this.table.findAt(to, this.table::isLive) == MembershipTable.NO_SLOT) {
+			sendOnNewConnection(to);
+		}
+		else {
+			this.outbox.sendFrame(to, TrafficClass.BULK);
+		}
 	}
 
 	/**
