@@ -214,7 +214,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public boolean mayReport(int slot) {
-		return !this.zones.isDeduced(slot) || !this.zones.isExpired(this.table.zone(slot));
+		return !this.zones.hasExpired(slot);
 	}
 
 	@Override

@@ -105,8 +105,8 @@ public final class HeldMembers {
 	 */
 	boolean reclaim(long nowNanos, int slot) {
 		int zone = this.table.zone(slot);
-		return this.zones.contains(zone) && !this.zones.isExpired(zone) && isYoungFailure(slot, DISPUTED_NANOS)
-				&& hold(nowNanos, slot, this.table.incarnation(slot));
+		return this.zones.contains(zone) && nowNanos - this.zones.sinceNanos(zone) < this.timeoutNanos
+				&& isYoungFailure(slot, DISPUTED_NANOS) && hold(nowNanos, slot, this.table.incarnation(slot));
 	}
 
 	/**

@@ -177,7 +177,7 @@ public final class Isolation {
 	}
 
 	private boolean mayReturn(int slot) {
-		return this.zones.isDeduced(slot) && !this.zones.isExpired(this.table.zone(slot));
+		return this.zones.isDeduced(slot) && !this.zones.hasExpired(slot);
 	}
 
 	private void onTimer(long nowNanos) {

@@ -24,6 +24,9 @@ public final class UnreachableZones {
 	/** The slots of the members whose failure is only deduced, see {@link #deduce}. */
 	private final BitSet deduced = new BitSet();
 
+	/** The slots of the deduced failures that are due to the timeout of a zone. */
+	private final BitSet expired = new BitSet();
+
 	/** The slots of the members that have failed with evidence of a crash. */
 	private final BitSet crashed = new BitSet();
 
@@ -67,19 +70,6 @@ public final class UnreachableZones {
 		return this.reaches.of(zone).sinceNanos;
 	}
 
-	/**
-	 * Returns whether a zone has expired: it was unreachable for so long that its members
-	 * are now declared failed.
-	 */
-	public boolean isExpired(int zone) {
-		return this.reaches.of(zone).isExpired;
-	}
-
-	/** Sets whether a zone has expired, see {@link #isExpired}. */
-	public void setExpired(int zone, boolean isExpired) {
-		this.reaches.of(zone).isExpired = isExpired;
-	}
-
 	/** Returns whether the zone of a member is reachable. */
 	public boolean isReachable(int slot) {
 		return !contains(this.table.zone(slot));
@@ -101,6 +91,19 @@ public final class UnreachableZones {
 		this.deduced.set(slot);
 	}
 
+	/**
+	 * Records that a member whose failure is deduced has <em>expired</em>: its zone has
+	 * been unreachable for too long.
+	 */
+	public void expire(int slot) {
+		this.expired.set(slot);
+	}
+
+	/** Returns whether a member has expired, see {@link #expire}. */
+	public boolean hasExpired(int slot) {
+		return this.expired.get(slot);
+	}
+
 	/** Records that a member has failed with evidence of a crash. */
 	public void markCrashed(int slot) {
 		this.crashed.set(slot);
@@ -112,11 +115,12 @@ public final class UnreachableZones {
 	}
 
 	/**
-	 * Removes the marks of {@link #deduce} and {@link #markCrashed}, because the member
-	 * has a new state or leaves the table.
+	 * Removes the marks of {@link #deduce}, {@link #expire} and {@link #markCrashed},
+	 * because the member has a new state or leaves the table.
 	 */
 	public void settle(int slot) {
 		this.deduced.clear(slot);
+		this.expired.clear(slot);
 		this.crashed.clear(slot);
 	}
 
@@ -150,8 +154,6 @@ public final class UnreachableZones {
 		private boolean isUnreachable;
 
 		private long sinceNanos;
-
-		private boolean isExpired;
 
 	}
 

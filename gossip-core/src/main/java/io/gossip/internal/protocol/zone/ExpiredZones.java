@@ -1,11 +1,13 @@
 package io.gossip.internal.protocol.zone;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.MemberStates;
+import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
@@ -15,8 +17,9 @@ import io.gossip.internal.protocol.send.PeerExchange;
 /**
  * Marks the members of a zone as failed when the zone has been unreachable for too long.
  * Each node does this by itself and tells no other node, because the members may be alive
- * behind a partition. When the zone is reachable again, each node marks the members as
- * alive, so they need not refute anything.
+ * behind a partition. When one of them is heard and the zone is reachable again, each
+ * node marks them all as alive, so they need not refute anything. A new member in the
+ * zone says nothing about them, because it may have replaced them.
  */
 public final class ExpiredZones {
 
@@ -31,6 +34,8 @@ public final class ExpiredZones {
 	private final NodeContext node;
 
 	private final MembershipTable table;
+
+	private final MemberTimes times;
 
 	private final UnreachableZones zones;
 
@@ -54,6 +59,7 @@ public final class ExpiredZones {
 			Timer timer) {
 		this.node = node;
 		this.table = membership.table();
+		this.times = membership.times();
 		this.zones = membership.zones();
 		this.states = states;
 		this.peers = peers;
@@ -74,13 +80,17 @@ public final class ExpiredZones {
 		this.cursors[zone] = DONE;
 	}
 
-	/**
-	 * Handles a zone that is reachable again. Starts to mark those members as alive that
-	 * counted as failed only because the zone was unreachable for too long.
-	 */
-	void onReachable(long nowNanos, int zone) {
+	/** Stops marking the members of a zone as failed, because it is reachable again. */
+	void onReachable(int zone) {
 		this.cursors[zone] = DONE;
-		if (this.zones.isExpired(zone)) {
+	}
+
+	/**
+	 * Handles a packet from a member of a reachable zone. If that member has expired,
+	 * starts to mark all expired members of the zone as alive.
+	 */
+	void onHeard(long nowNanos, int slot, int zone) {
+		if (this.zones.hasExpired(slot) && this.cursors[zone] == DONE) {
 			this.cursors[zone] = 0;
 			this.timer.armBy(nowNanos);
 		}
@@ -102,33 +112,32 @@ public final class ExpiredZones {
 			return;
 		}
 		boolean isUnreachable = this.zones.contains(zone);
-		if (isUnreachable && !this.zones.isExpired(zone)) {
-			long endNanos = this.zones.sinceNanos(zone) + this.timeoutNanos;
-			if (endNanos - nowNanos > 0) {
-				this.timer.armBy(endNanos);
-				return;
-			}
-			this.zones.setExpired(zone, true);
+		if (isUnreachable && nowNanos - this.zones.sinceNanos(zone) < this.timeoutNanos) {
+			this.timer.armBy(this.zones.sinceNanos(zone) + this.timeoutNanos);
+			return;
 		}
 		if (isUnreachable && this.cursors[zone] == DONE && this.table.liveCount(zone) > 0) {
-			// Some members may tolerate a longer pause than the zone's timeout.
+			// Some members may be new, or tolerate a longer pause than the zone's
+			// timeout.
 			this.cursors[zone] = 0;
 		}
 		if (this.cursors[zone] != DONE) {
 			walk(nowNanos, zone, isUnreachable);
 		}
-		if (isUnreachable && this.zones.isExpired(zone)) {
+		if (isUnreachable) {
 			pingOne(nowNanos, zone);
 		}
 	}
 
 	/**
 	 * Pings one member of an expired zone, to notice when the zone is reachable again.
-	 * Regular probes skip failed members.
+	 * Regular probes skip failed members. A live one comes first, because it is the
+	 * likeliest to answer.
 	 */
 	private void pingOne(long nowNanos, int zone) {
+		IntPredicate isWanted = (this.table.liveCount(zone) > 0) ? this.table::isLive : this.zones::isDeduced;
 		int member = this.table.findFrom(this.node.random().nextInt(this.table.slots()),
-				(slot) -> (this.zones.isDeduced(slot) || this.table.isLive(slot)) && this.table.zone(slot) == zone);
+				(slot) -> isWanted.test(slot) && this.table.zone(slot) == zone);
 		if (member != MembershipTable.NO_SLOT) {
 			this.peers.askToRefute(nowNanos, member);
 		}
@@ -141,10 +150,10 @@ public final class ExpiredZones {
 			if (!this.table.isUsed(slot) || this.table.zone(slot) != zone) {
 				continue;
 			}
-			if (isUnreachable && this.table.isLive(slot)) {
-				budget -= this.states.deduceFailure(nowNanos, slot, this.zones.sinceNanos(zone)) ? 1 : 0;
+			if (isUnreachable) {
+				budget -= expire(nowNanos, slot, zone) ? 1 : 0;
 			}
-			else if (!isUnreachable && this.zones.isDeduced(slot)) {
+			else if (this.zones.hasExpired(slot)) {
 				this.states.reviveLocally(nowNanos, slot);
 				budget--;
 			}
@@ -154,9 +163,21 @@ public final class ExpiredZones {
 		if (!isDone) {
 			this.timer.armBy(nowNanos);
 		}
-		else if (!isUnreachable) {
-			this.zones.setExpired(zone, false);
+	}
+
+	/**
+	 * Returns whether the member was live and is failed now. One that has started or
+	 * changed since the zone fell silent was running then, so its timeout counts from
+	 * there.
+	 */
+	private boolean expire(long nowNanos, int slot, int zone) {
+		boolean fails = this.table.isLive(slot)
+				&& this.times.contentAgeMillis(nowNanos, slot) >= this.timeoutNanos / 1_000_000
+				&& this.states.deduceFailure(nowNanos, slot, this.zones.sinceNanos(zone));
+		if (this.zones.isDeduced(slot)) {
+			this.zones.expire(slot);
 		}
+		return fails;
 	}
 
 }

@@ -95,7 +95,10 @@ public final class ZoneFailureDetector {
 		if (this.lastHeard.onHeard(nowNanos, zone)) {
 			setReachable(nowNanos, zone);
 		}
-		else if (this.zones.contains(zone)) {
+		if (!this.zones.contains(zone)) {
+			this.expired.onHeard(nowNanos, slot, zone);
+		}
+		else {
 			// This packet may have been sent before the partition and delayed, so ping
 			// the zone to make sure.
 			this.probes.begin(nowNanos, zone);
@@ -133,7 +136,7 @@ public final class ZoneFailureDetector {
 		this.detector.voidRounds();
 		this.held.releaseZone(nowNanos, zone);
 		this.syncs.beginFastSync(nowNanos);
-		this.expired.onReachable(nowNanos, zone);
+		this.expired.onReachable(zone);
 	}
 
 	/** Forgets a zone whose last record is gone, because another may get its number. */

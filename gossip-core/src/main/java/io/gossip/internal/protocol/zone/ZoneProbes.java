@@ -94,8 +94,9 @@ public final class ZoneProbes {
 		}
 		test.startNanos = nowNanos;
 		test.isHeardElsewhere = false;
-		test.pinged = ping(TEST_PINGS,
-				(slot) -> this.table.zone(slot) == zone && (this.table.isLive(slot) || this.zones.isDeduced(slot)));
+		// Failed members may show that a zone is back, but their silence proves nothing.
+		test.pinged = ping(TEST_PINGS, (slot) -> this.table.zone(slot) == zone
+				&& (this.table.isLive(slot) || (this.zones.isDeduced(slot) && this.zones.contains(zone))));
 		int own = this.table.zone(MembershipTable.SELF);
 		if (ping(CONTROL_PINGS, (slot) -> this.table.zone(slot) == own && isWell(slot)) == 0) {
 			// Ping members of other zones, even though those may be unreachable too,
