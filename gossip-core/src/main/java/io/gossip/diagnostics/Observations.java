@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of what a node has observed about other members, beyond its view.
  *
- * @param stateAges how long each known member has been in its current state
+ * @param stateAges how long each known member has been in its current state. An age stops
+ * growing at 24 days, and restarts from zero after 49.
  * @param accusers for each suspected member, the members whose probes it did not answer,
  * starting with the first accuser
  * @param heard the latest view hash of each member that sent one recently, newest first

@@ -32,7 +32,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param getsCalls true if the member is available, or is called for lack of better ones
  * @param tcpFails true if connections from this node to its gossip port fail or stall
  * @param since when the member got this state, or null if this node does not know the
- * time
+ * time. It is at most 24 days ago, and restarts after 49 days in one state
  * @param accusers the names of the members that suspect this one, the first accuser
  * first; null if the member is not suspected
  * @param incarnation the incarnation that the state belongs to

@@ -71,10 +71,21 @@ public final class MemberTimes {
 		return ageMillis(nowNanos, (slot < this.contentMillis.length) ? this.contentMillis[slot] : 0);
 	}
 
+	/**
+	 * Returns the age of a member's last packet in milliseconds, as it is written to
+	 * packets.
+	 */
+	public int heardAgeMillis(long nowNanos, int slot) {
+		return ageMillis(nowNanos, this.table.heardMillis(slot));
+	}
+
 	private int ageMillis(long nowNanos, int madeMillis) {
-		// A negative difference means that the age exceeds 24 days, so read it as
-		// unsigned.
-		return (int) Math.min(Integer.toUnsignedLong(millis(nowNanos) - madeMillis), WireLimits.MAX_AGE_MILLIS);
+		return (int) Math.min(millisSince(nowNanos, madeMillis), WireLimits.MAX_AGE_MILLIS);
+	}
+
+	/** A negative difference means more than 24 days, so it is read as unsigned. */
+	private long millisSince(long nowNanos, int thenMillis) {
+		return Integer.toUnsignedLong(millis(nowNanos) - thenMillis);
 	}
 
 	/** Returns the time since this node started, or 0 if it has not started. */
@@ -111,7 +122,7 @@ public final class MemberTimes {
 	 * a deadline which is computed from the result stays the same.
 	 */
 	public long heardAgoNanos(long nowNanos, int slot) {
-		return (millis(nowNanos) - this.table.heardMillis(slot)) * 1_000_000L
+		return millisSince(nowNanos, this.table.heardMillis(slot)) * 1_000_000L
 				+ (nowNanos - this.startNanos) % 1_000_000L;
 	}
 

@@ -382,7 +382,7 @@ public final class MembershipTable {
 	 * least a day, or has never received one.
 	 */
 	public boolean isNeverHeard(int slot, int nowMillis) {
-		return nowMillis - heardMillis(slot) >= NEVER_HEARD_MILLIS;
+		return Integer.toUnsignedLong(nowMillis - heardMillis(slot)) >= NEVER_HEARD_MILLIS;
 	}
 
 	/** Returns the number of members in the given state. */

@@ -15,7 +15,6 @@ import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.RecordCursor;
-import io.gossip.internal.protocol.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -399,9 +398,8 @@ public final class PeerExchange {
 			return;
 		}
 		MembershipTable table = this.table;
-		int heardAgoMillis = this.times.millis(nowNanos) - table.heardMillis(slot);
 		PacketEncoder packet = this.outbox.begin(asker);
-		packet.witness(table.id(slot), Math.min(Math.max(heardAgoMillis, 0), WireLimits.MAX_AGE_MILLIS));
+		packet.witness(table.id(slot), this.times.heardAgeMillis(nowNanos, slot));
 		this.outbox.liveness(nowNanos, slot);
 		this.outbox.send(to, TrafficClass.PROBE);
 	}

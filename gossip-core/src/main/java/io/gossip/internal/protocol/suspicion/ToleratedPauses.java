@@ -50,7 +50,7 @@ public final class ToleratedPauses {
 	/** Returns when the tolerated pause of a silent member is over, with a margin. */
 	public long endNanos(long nowNanos, int slot, long silentSinceNanos) {
 		long heardAgoNanos = this.times.heardAgoNanos(nowNanos, slot);
-		boolean isHeard = heardAgoNanos >= 0 && nowNanos - heardAgoNanos - silentSinceNanos > 0;
+		boolean isHeard = nowNanos - heardAgoNanos - silentSinceNanos > 0;
 		long endNanos = (isHeard ? nowNanos - heardAgoNanos + MILLI_NANOS : silentSinceNanos) + lengthNanos(slot)
 				+ MARGIN_NANOS;
 		boolean isExtended = this.announced.isAnnounced(slot) && this.announced.endNanos(slot) - endNanos > 0;
