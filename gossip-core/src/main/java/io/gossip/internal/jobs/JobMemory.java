@@ -77,8 +77,10 @@ public final class JobMemory {
 
 	private boolean isCurrent(JobRecord record) {
 		Instant now = this.scheduler.now();
-		return !record.end().isAfter(now.plus(MAX_AHEAD))
-				&& !Objects.requireNonNullElse(record.next(), record.started()).isBefore(now.minus(RETENTION));
+		// A schedule may end long after its last run, and all instances must learn of it.
+		boolean isFinal = record.next() == null && this.isDeclared.test(record.id());
+		return !record.end().isAfter(now.plus(MAX_AHEAD)) && (isFinal
+				|| !Objects.requireNonNullElse(record.next(), record.started()).isBefore(now.minus(RETENTION)));
 	}
 
 	/** Keeps a record unless a greater one is known. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -681,6 +682,27 @@ class ScheduledJobsTests {
 		this.fleet.runUntil(minute(5));
 		assertThat(this.runs).hasSize(2);
 		assertThat(this.fleet.warnings()).isEmpty();
+	}
+
+	@Test
+	void aRareJobWhoseScheduleEndsHasNoNextTimeOnAnyInstance() {
+		this.fleet = new Fleet(job(Duration.ofDays(90), MINUTE));
+		this.fleet.start(2).runUntil(minute(2));
+		assertThat(this.runs).hasSize(1);
+		this.fleet.world.nodes().forEach((each) -> each.setClockOffset(Duration.ofDays(40)));
+		AtomicInteger evaluations = new AtomicInteger();
+		this.fleet.release((node) -> {
+			node.setClockOffset(Duration.ofDays(40));
+			// The limit ends a loop in which no virtual time passes.
+			node.cluster()
+				.jobs()
+				.schedule("job", (time) -> (evaluations.incrementAndGet() < 1000) ? null : Instant.EPOCH,
+						recording("job", node));
+		});
+		this.fleet.deploy();
+		this.fleet.run(60);
+		assertThat(evaluations).hasValueLessThan(20);
+		assertThat(this.fleet.instances).allMatch((node) -> statusAt(node).nextTime() == null);
 	}
 
 	@Test
