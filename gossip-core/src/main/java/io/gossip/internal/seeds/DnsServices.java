@@ -70,14 +70,15 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	}
 
 	/**
-	 * Returns the IPv4 and IPv6 addresses of a full name, none if it does not exist.
+	 * Returns the addresses of a full name, none if it does not exist. Like the JVM's own
+	 * resolver, this leaves out IPv6 with {@code java.net.preferIPv4Stack}.
 	 * @throws IOException if no server answers
 	 */
 	List<InetAddress> addresses(String name) throws IOException {
 		List<InetAddress> found = new ArrayList<>();
 		try {
 			// One query for both types would ask for ANY, which many servers refuse.
-			for (String type : List.of("A", "AAAA")) {
+			for (String type : Boolean.getBoolean("java.net.preferIPv4Stack") ? List.of("A") : List.of("A", "AAAA")) {
 				// Some resolvers never answer for AAAA, which must not hold up the rest.
 				for (String literal : records(name, type, found.isEmpty())) {
 					found.add(InetAddress.getByName(literal));

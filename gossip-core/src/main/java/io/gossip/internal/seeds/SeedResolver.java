@@ -286,14 +286,17 @@ public final class SeedResolver {
 	}
 
 	/**
-	 * 'localhost' is often both 127.0.0.1 and ::1. A node that is bound to one of them
-	 * cannot reach the other, and would wait for it as for a silent seed.
+	 * The name of this host, or 'localhost', may have addresses of both families. A node
+	 * that is bound to one address cannot reach the other family, and would wait for it
+	 * as for a silent seed.
 	 */
 	private List<InetAddress> reachable(List<InetAddress> found) {
-		InetAddress bound = this.own.get().bound();
-		boolean isOwnLoopback = bound.isLoopbackAddress() && found.contains(bound);
+		OwnAddresses addresses = this.own.get();
+		InetAddress bound = addresses.bound();
+		boolean isOwnName = !bound.isAnyLocalAddress()
+				&& (found.contains(bound) || found.contains(SocketAddresses.of(addresses.advertised()).getAddress()));
 		return found.stream()
-			.filter((address) -> !isOwnLoopback || address.getAddress().length == bound.getAddress().length)
+			.filter((address) -> !isOwnName || address.getAddress().length == bound.getAddress().length)
 			.limit(SeedAnswer.MAX_ADDRESSES)
 			.toList();
 	}

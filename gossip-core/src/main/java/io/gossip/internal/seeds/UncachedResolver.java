@@ -55,9 +55,9 @@ public final class UncachedResolver implements SeedResolver.Lookup {
 				}
 			}
 		}
-		catch (IOException | LinkageError ex) {
-			// The host has no such files, the JVM has no DNS client, or no server
-			// answers.
+		catch (IOException | RuntimeException | LinkageError ex) {
+			// The host has no such files, no server answers, or the JVM has no DNS client
+			// or one that cannot use the address family of a server.
 			LoggerFactory.getLogger(UncachedResolver.class)
 				.debug("Leaving the lookup of {} to the JVM: {}", host, ex.toString());
 		}

@@ -19,6 +19,8 @@ public final class DnsResponder implements AutoCloseable {
 
 	private static final int A = 1;
 
+	private static final int AAAA = 28;
+
 	private static final int SRV = 33;
 
 	private static final int NO_SUCH_NAME = 3;
@@ -30,6 +32,9 @@ public final class DnsResponder implements AutoCloseable {
 
 	/** The last octet of the address in 10.0.0.0/24 of each name. */
 	public final Map<String, Integer> hosts = new ConcurrentHashMap<>();
+
+	/** Whether each host also has the address 2001:db8:: with that last octet. */
+	public volatile boolean isDualStack;
 
 	public final AtomicInteger questions = new AtomicInteger();
 
@@ -82,7 +87,7 @@ public final class DnsResponder implements AutoCloseable {
 		int end = at + 5;
 		List<Srv> known = this.records.get(name.toString().toLowerCase(Locale.ROOT));
 		Integer host = this.hosts.get(name.toString());
-		boolean hasAddress = host != null && type == A;
+		boolean hasAddress = host != null && (type == A || (type == AAAA && this.isDualStack));
 		List<Srv> answers = (known != null && type == SRV) ? known : List.of();
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream(length);
 		DataOutputStream out = new DataOutputStream(bytes);
@@ -93,7 +98,9 @@ public final class DnsResponder implements AutoCloseable {
 		out.writeInt(0);
 		out.write(question, 12, end - 12);
 		if (hasAddress) {
-			out.write(HexFormat.of().parseHex("c00c" + "00010001" + "0000003c" + "0004" + "0a0000"));
+			out.write(HexFormat.of()
+				.parseHex((type == A) ? "c00c" + "00010001" + "0000003c" + "0004" + "0a0000"
+						: "c00c" + "001c0001" + "0000003c" + "0010" + "20010db8" + "00".repeat(11)));
 			out.write(host);
 		}
 		for (Srv srv : answers) {

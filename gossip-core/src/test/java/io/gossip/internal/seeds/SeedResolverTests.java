@@ -15,6 +15,8 @@ import io.gossip.internal.seeds.SeedResolver.Seeds;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,16 +65,17 @@ class SeedResolverTests {
 		assertThat(seeds.problems()).isEmpty();
 	}
 
-	@Test
-	void aNodeOnLoopbackIgnoresTheOtherAddressFamilyOfLocalhost() throws Exception {
-		InetAddress[] both = { InetAddress.getByName("::1"), InetAddress.getByName("127.0.0.1") };
-		OwnAddresses own = new OwnAddresses(both[1], 7946, Address.parse("127.0.0.1:7946"));
+	@ParameterizedTest
+	@CsvSource({ "127.0.0.1, 127.0.0.1, ::1", "10.0.0.1, 10.0.0.1, 2001:db8::1", "172.17.0.2, 10.0.0.1, 2001:db8::1" })
+	void aNodeThatIsBoundToOneAddressIgnoresTheOtherFamilyOfAName(String bound, String advertised, String other)
+			throws Exception {
+		InetAddress[] both = { InetAddress.getByName(other), InetAddress.getByName(advertised) };
+		OwnAddresses own = new OwnAddresses(InetAddress.getByName(bound), 7946, Address.parse(advertised + ":7946"));
 		Seeds seeds = Resolvers
-			.blocking(() -> List.of("localhost", "localhost:7947"), (host) -> both, SeedResolverTests::services,
-					() -> own)
+			.blocking(() -> List.of("host", "host:7947"), (host) -> both, SeedResolverTests::services, () -> own)
 			.resolve();
 		assertThat(seeds.own()).containsExactly(own.advertised());
-		assertThat(seeds.addresses()).extracting(Address::toString).containsExactly("127.0.0.1:7947");
+		assertThat(seeds.addresses()).extracting(Address::toString).containsExactly(advertised + ":7947");
 	}
 
 	@Test

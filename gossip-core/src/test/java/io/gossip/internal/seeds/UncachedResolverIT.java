@@ -7,9 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -62,6 +66,37 @@ class UncachedResolverIT {
 		this.server.hosts.put("pinned.invalid.", 1);
 		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> lookUp("pinned.invalid", ""));
 		assertThat(this.server.questions).hasValue(0);
+	}
+
+	/** JDK 25 throws one for an IPv6 name server if the JVM has only an IPv4 stack. */
+	@Test
+	void anUncheckedExceptionOfTheDnsClientLeavesTheLookupToTheJvm() throws IOException {
+		Path empty = Files.writeString(this.folder.resolve("empty"), "");
+		UncachedResolver hosts = new UncachedResolver(new DnsServices("dns://127.0.0.1:99999"), empty, empty);
+		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> hosts.addresses("orders.invalid"));
+	}
+
+	@Tag("system")
+	@ParameterizedTest
+	@CsvSource({ "false, 2", "true, 1" })
+	void aJvmWithOnlyAnIpv4StackGetsNoIpv6Addresses(boolean isIpv4Only, int count) {
+		this.server.hosts.put("orders.", 1);
+		this.server.isDualStack = true;
+		try (ChildProcess process = ChildProcess
+			.java("-Djava.net.preferIPv4Stack=" + isIpv4Only, Lookup.class.getName(), this.server.url())
+			.start()) {
+			process.awaitOutput("Found");
+			assertThat(process.output()).contains("Found " + count);
+		}
+	}
+
+	/** Asks the name server in its argument for the addresses of a host. */
+	public static final class Lookup {
+
+		public static void main(String[] args) throws IOException {
+			System.out.println("Found " + new DnsServices(args[0]).addresses("orders").size());
+		}
+
 	}
 
 }
