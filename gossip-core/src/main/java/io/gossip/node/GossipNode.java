@@ -153,7 +153,8 @@ public final class GossipNode implements AutoCloseable {
 	 * @return whether it joined within the timeout
 	 * @throws GossipException.NameConflict if another live process has this node's name
 	 * @throws GossipException.NotTrusted if a seed uses a different key or rejects the
-	 * certificate; the node still keeps trying
+	 * certificate. The node keeps trying, and this lasts until it has found other
+	 * members, even if it works alone meanwhile
 	 * @throws GossipException if the node stops first
 	 */
 	public boolean awaitJoined(Duration timeout) {

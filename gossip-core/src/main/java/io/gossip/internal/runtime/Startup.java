@@ -289,7 +289,18 @@ final class Startup implements RunListener {
 		if (isIsolated()) {
 			this.problem = Problem.NONE;
 			this.monitor.onReconnected();
+			reviewRejection();
 			this.events.accept(new NodeEvent.Reconnected());
+		}
+	}
+
+	/**
+	 * A seed that has not trusted this node fails the wait for the join, but only until
+	 * the node is a member that misses no seed.
+	 */
+	private void reviewRejection() {
+		if (this.state.phase() == NodePhase.JOINED && !isIsolated()) {
+			this.joined.obtrudeValue(null);
 		}
 	}
 
@@ -330,6 +341,7 @@ final class Startup implements RunListener {
 			this.driver.input(GossipEngine::checkAddress);
 		}
 		this.joined.complete(null);
+		reviewRejection();
 		this.attempted.complete(null);
 	}
 

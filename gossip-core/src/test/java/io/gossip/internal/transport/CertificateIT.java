@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -24,9 +23,11 @@ import io.gossip.Codec;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
@@ -124,6 +125,26 @@ class CertificateIT {
 			.isThrownBy(() -> second.awaitJoined(Eventually.LIMIT))
 			.withMessageContaining(addressOf(first) + " has a certificate that this node does not trust");
 		assertThat(first.cluster().view().all()).hasSize(1);
+	}
+
+	@Test
+	void theWaitForTheJoinThrowsUntilTheSeedTrustsTheNode() throws Exception {
+		SSLContext own = this.authority.issue("first");
+		GossipNode first = node("first", () -> own);
+		first.start();
+		AtomicReference<SSLContext> context = new AtomicReference<>(new TestAuthority("foreign").issue("second"));
+		GossipNode second = this.nodes.node(TestNodes.patient(CLUSTER, "second")
+			.sslContext(context::get)
+			.set(Settings.JOIN_TIMEOUT, Duration.ofSeconds(1)), first);
+		second.start();
+		eventually("it works alone", () -> second.phase() == NodePhase.JOINED);
+		assertThatExceptionOfType(GossipException.NotTrusted.class)
+			.isThrownBy(() -> second.awaitJoined(Eventually.LIMIT));
+		context.set(this.authority.issue("second"));
+		eventually("it sees its seed", () -> second.cluster().view().size() == 2);
+		// This call waits until the node has finished the step that changed its view.
+		second.announcePause(Duration.ofMillis(1));
+		assertThat(second.awaitJoined(Eventually.LIMIT)).isTrue();
 	}
 
 	@Test
