@@ -1,7 +1,6 @@
 package io.gossip.revocation;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.gossip.GossipException;
@@ -64,10 +63,6 @@ final class RevocationFile {
 	/** Replaces the file atomically, so that a crash never leaves half of it. */
 	void write(RevocationList decisions) throws IOException {
 		String text = TITLE + decisions.version() + "\n" + decisions.text();
-		Path directory = path().getParent();
-		if (directory != null && !Files.isDirectory(directory)) {
-			Files.createDirectories(directory);
-		}
 		this.file.write(text);
 	}
 

@@ -376,6 +376,21 @@ class RevocationsTests {
 	}
 
 	@Test
+	void aDeletedFileIsWrittenAgain(@TempDir Path folder) throws IOException {
+		VirtualTime time = new VirtualTime();
+		GossipNode node = time.standalone(
+				GossipConfig.builder().set(Settings.NODE_NAME, "one").set(Settings.STATE_DIRECTORY, folder).build());
+		RevocationFile file = new RevocationFile(folder, NodeId.ofName("default", "one"));
+		try (Revocations one = new Revocations(node, this.store)) {
+			one.start();
+			one.revoke("two", "");
+			Files.delete(file.path());
+			time.run(MAX_AGE);
+			assertThat(file.read()).isEqualTo(this.store.list());
+		}
+	}
+
+	@Test
 	void aDecisionThatTheStoreDoesNotConfirmThrowsAnException() {
 		Revocations one = first(RARELY);
 		this.store.setReadOnly(true);

@@ -1,8 +1,10 @@
 package io.gossip.internal.state;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +67,9 @@ public final class StateKeeper {
 	private boolean isBusy;
 
 	private boolean isClosed;
+
+	/** The last content of each file, which only the writer uses. */
+	private Saved stored = Saved.NONE;
 
 	public StateKeeper(StateFile file, Scheduler scheduler, Warnings warnings, Counters counters) {
 		this.file = file;
@@ -154,17 +159,23 @@ public final class StateKeeper {
 		}
 	}
 
+	/** Writes the given parts, and also the others if the state has been deleted. */
 	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> entries,
 			@Nullable List<byte[]> records) {
+		Saved all = new Saved(Objects.requireNonNullElse(versions, this.stored.versions()),
+				Objects.requireNonNullElse(entries, this.stored.values()),
+				Objects.requireNonNullElse(records, this.stored.jobs()));
+		this.stored = all;
 		try {
-			if (records != null) {
-				this.file.jobs().write(records);
+			boolean isDeleted = !all.versions().equals(Versions.NONE) && !Files.exists(this.file.path());
+			if (records != null || (isDeleted && !all.jobs().isEmpty())) {
+				this.file.jobs().write(all.jobs());
 			}
-			if (entries != null) {
-				this.file.values().write(entries);
+			if (entries != null || (isDeleted && !all.values().isEmpty())) {
+				this.file.values().write(all.values());
 			}
-			if (versions != null) {
-				this.file.write(versions);
+			if (versions != null || isDeleted) {
+				this.file.write(all.versions());
 			}
 			return null;
 		}
@@ -202,7 +213,10 @@ public final class StateKeeper {
 	public void close() {
 		writeNext();
 		this.isClosed = true;
-		this.writer.execute(() -> this.closed.complete(null));
+		this.writer.execute(() -> {
+			write(null, null, null);
+			this.closed.complete(null);
+		});
 	}
 
 	/** Waits for the last write. Any thread but the node thread may call this method. */

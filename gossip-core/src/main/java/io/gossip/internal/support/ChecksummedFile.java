@@ -117,8 +117,13 @@ public record ChecksummedFile(Path path, int maxBytes) {
 		}
 	}
 
-	/** Replaces the file, whose directory must exist. */
+	/** Replaces the file, and creates its directory if that is missing. */
 	public void write(String text) throws IOException {
+		Path directory = this.path.getParent();
+		// Check first, because createDirectories() fails for a link to a directory.
+		if (directory != null && !Files.isDirectory(directory)) {
+			Files.createDirectories(directory);
+		}
 		// Always create the temporary file anew. One that exists may be a link to another
 		// file, or readable for others.
 		Path temporary = withSuffix(".tmp");

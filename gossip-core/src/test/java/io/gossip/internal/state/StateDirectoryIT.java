@@ -3,6 +3,7 @@ package io.gossip.internal.state;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -183,6 +184,7 @@ class StateDirectoryIT {
 			eventually("the versions are saved", () -> readOf("n").incarnation() == 1);
 			// Unlike deleting the files one by one, a move cannot race with a write.
 			Files.move(this.directory, this.directory.resolveSibling("moved"));
+			Files.writeString(this.directory, "a file in its place");
 			for (int i = 0; i < 20; i++) {
 				node.cluster().putMetadata("k", "" + i);
 			}
@@ -195,6 +197,30 @@ class StateDirectoryIT {
 			.contains("keeps running");
 		assertThat(node.diagnostics().status().drops().get("state-write-failed")).isBetween(1L, 2L);
 		eventually("the node runs on", () -> node.cluster().localMember().metadata().get("k").equals("19"));
+	}
+
+	@Tag("system") // Windows cannot move a directory with an open file
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aDeletedDirectoryGetsTheWholeStateAgainAtTheNextChangeOrAtTheStop(boolean isChanged) throws Exception {
+		GossipNode first = node("n");
+		first.start();
+		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();
+		first.cluster().values().put("checkout", "off");
+		first.cluster().jobs().schedule("job", (time) -> time.plus(Duration.ofDays(1)), (time) -> {
+		});
+		StateFile file = file("n");
+		List<Path> paths = List.of(file.path(), file.values().file().path(), file.jobs().file().path());
+		eventually("all is saved", () -> paths.stream().allMatch(Files::exists));
+		Files.move(this.directory, this.directory.resolveSibling("moved"));
+		if (isChanged) {
+			first.cluster().putMetadata("k", "1");
+			eventually("all is saved again", () -> paths.stream().allMatch(Files::exists));
+		}
+		first.halt();
+		assertThat(file.read().incarnation()).isPositive();
+		assertThat(file.values().read()).hasSize(1);
+		assertThat(file.jobs().read()).hasSize(1);
 	}
 
 	@ParameterizedTest
