@@ -97,6 +97,11 @@ public final class NetworkMonitor implements RunListener {
 				.raise(Warning.RATE_LIMITED, "This node has postponed a message or rejected a write, because it"
 						+ " reached gossip.advanced.limits.max-broadcasts-per-second. Slow down, or raise the limit.");
 		}
+		else if (finding instanceof Finding.TableFull) {
+			this.warnings.raise(Warning.MEMBERS_LIMIT, "This node ignores new members, because it has reached gossip."
+					+ AdvancedSettings.MAX_MEMBERS + " (" + this.config.get(AdvancedSettings.MAX_MEMBERS)
+					+ "). Raise the limit on all members, unless /actuator/gossip lists some that should not exist.");
+		}
 		else if (finding instanceof Finding.NoFileDescriptor) {
 			this.warnings.raise(Warning.NO_FILE_DESCRIPTOR,
 					"Cannot open or accept TCP connections, because this process has run out of file descriptors."

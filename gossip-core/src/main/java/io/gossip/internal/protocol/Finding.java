@@ -165,6 +165,10 @@ public sealed interface Finding {
 	record RateLimited() implements Finding {
 	}
 
+	/** This node has ignored a live member, because its table is full. */
+	record TableFull() implements Finding {
+	}
+
 	/** The process could not open or accept a connection for lack of file descriptors. */
 	record NoFileDescriptor() implements Finding {
 	}

@@ -5,6 +5,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.membership.MemberTimes;
@@ -131,6 +132,9 @@ public final class RecordClaims {
 		boolean isFull = this.table.size() >= this.node.config().get(AdvancedSettings.MAX_MEMBERS);
 		if (isFull && !(record.state().isLive() && this.retention.makeRoom(nowNanos))) {
 			this.node.drop(DropReason.MEMBERS_LIMIT);
+			if (record.state().isLive()) {
+				this.node.report(new Finding.TableFull());
+			}
 			return false;
 		}
 		if (!record.state().isLive() && !this.retention.isAdoptable(record)) {
