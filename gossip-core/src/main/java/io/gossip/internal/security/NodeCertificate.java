@@ -11,7 +11,6 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -19,6 +18,7 @@ import javax.net.ssl.SSLException;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
+import io.gossip.internal.text.Names;
 
 /**
  * The certificate with which a node opens and accepts connections.
@@ -31,6 +31,8 @@ public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 	private static final String SETTING = "security.ssl.bundle";
 
 	private static final String[] PROTOCOLS = { "TLSv1.3" };
+
+	private static final int MAX_CAUSE_CHARS = 300;
 
 	/**
 	 * Checks a certificate as the other members will do. For this, the node opens a
@@ -92,14 +94,15 @@ public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 
 	/**
 	 * Returns the message of the original exception, which is the last in the chain of
-	 * causes.
+	 * causes, as one short line. It may quote the certificate of any stranger.
 	 */
 	static String rootOf(Throwable failure) {
 		Throwable root = failure;
 		while (root.getCause() != null) {
 			root = root.getCause();
 		}
-		return (root.getMessage() != null) ? root.getMessage() : root.toString();
+		String text = Names.clean((root.getMessage() != null) ? root.getMessage() : root.toString());
+		return (text.length() > MAX_CAUSE_CHARS) ? text.substring(0, MAX_CAUSE_CHARS) + "..." : text;
 	}
 
 	/**
