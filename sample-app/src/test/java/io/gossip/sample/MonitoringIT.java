@@ -228,6 +228,21 @@ class MonitoringIT {
 				""".formatted(meter, tags, frozen, dashboardQuery(aggregation + meter))));
 	}
 
+	@Test
+	@Tag("system")
+	void theDashboardShowsAnOverdueJobWhileAnotherInstanceJoins(@TempDir Path folder) throws Exception {
+		promtool("test", Files.writeString(folder.resolve("jobs.yml"), """
+				tests:
+				  - interval: 1m
+				    input_series:
+				      - { series: '%1$s{gossip_cluster="shop", instance="a", name="report"}', values: '400' }
+				      - { series: '%1$s{gossip_cluster="shop", instance="b", name="report"}', values: '0' }
+				      - { series: 'gossip_phase{gossip_cluster="shop", instance="b", phase="joining"}', values: '1' }
+				    promql_expr_test:
+				      - { expr: 'sum(%2$s)', eval_time: 0m, exp_samples: [ { value: 400 } ] }
+				""".formatted("gossip_jobs_overdue_seconds", dashboardQuery("min by (gossip_service, name)"))));
+	}
+
 	private static String dashboardQuery(String beginning) {
 		return JsonMapper.shared()
 			.readTree(DASHBOARD)
