@@ -171,9 +171,10 @@ public final class GossipConfig {
 		 * TLS, and none over UDP. This requires {@link Settings#NODE_NAME} and the
 		 * library {@code io.netty:netty-handler}.
 		 * @param source returns this node's certificate and private key, and the
-		 * authorities that it trusts. The node calls it every few seconds, so it must not
-		 * block. New connections use the context that it returned last. Pass null to
-		 * disable certificates.
+		 * authorities that it trusts. The node calls it every second on the protocol
+		 * thread, so it must not block. It must return the same object until something
+		 * changes, because another one replaces all connections. Pass null to disable
+		 * certificates.
 		 */
 		public Builder sslContext(@Nullable Supplier<SSLContext> source) {
 			this.sslContext = source;

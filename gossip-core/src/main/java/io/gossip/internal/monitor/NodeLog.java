@@ -118,7 +118,8 @@ public final class NodeLog {
 	/** Warns that the new certificate is rejected. Any thread may call this method. */
 	public void certificateRefused(RuntimeException reason) {
 		this.warnings.raise(Warning.CERTIFICATE_REFUSED,
-				"The new certificate cannot be used, so the old one stays. " + reason.getMessage() + ".");
+				"The new certificate cannot be used, so the old one stays, as does the old truststore. "
+						+ reason.getMessage() + ".");
 	}
 
 	/** Warns that a certificate of the chain expires soon, until it is replaced. */

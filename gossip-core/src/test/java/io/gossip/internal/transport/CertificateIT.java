@@ -168,7 +168,8 @@ class CertificateIT {
 		first.start();
 		current.set(this.authority.issue("another"));
 		eventually("a warning", () -> relevantWarningsOf(first).stream()
-			.anyMatch((warning) -> warning.startsWith("The new certificate cannot be used, so the old one stays.")));
+			.anyMatch((warning) -> warning
+				.startsWith("The new certificate cannot be used, so the old one stays, as does the old truststore.")));
 		SSLContext next = this.authority.issue("second");
 		GossipNode second = node("second", () -> next, first);
 		second.start();
