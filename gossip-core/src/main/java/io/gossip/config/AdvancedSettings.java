@@ -213,7 +213,7 @@ public final class AdvancedSettings {
 
 	/**
 	 * Time between two attempts to heal a partition. Each attempt pings one failed
-	 * member, and one seed that is not a live member.
+	 * member, and up to eight seeds that are not live members.
 	 */
 	public static final Setting<Duration> HEALING_INTERVAL = add(Setting.duration("advanced.healing.interval",
 			Duration.ofSeconds(10), Duration.ofMillis(100), Duration.ofDays(1)));

@@ -112,8 +112,8 @@ public final class Settings {
 			Duration.ofSeconds(2), Duration.ZERO, Duration.ofMinutes(10)));
 
 	/**
-	 * How long a whole zone must be unreachable before its members are declared failed.
-	 * With 0, they are treated like any other member.
+	 * How long a zone of at least five members must be unreachable before its members are
+	 * declared failed. With 0, they are treated like any other member.
 	 */
 	public static final Setting<Duration> ZONE_UNREACHABLE_TIMEOUT = add(Setting.duration(
 			"failure-detection.zone-unreachable-timeout", Duration.ofMinutes(6), Duration.ZERO, Duration.ofDays(1)));
@@ -125,8 +125,8 @@ public final class Settings {
 
 	/**
 	 * How long the node tries to join before it continues as a cluster of one, while
-	 * still looking for its seeds. It never continues alone if the join is required or a
-	 * quorum is set.
+	 * still looking for its seeds. If the join is required or a quorum is set, it does
+	 * not continue while its seeds are silent.
 	 */
 	public static final Setting<Duration> JOIN_TIMEOUT = add(
 			Setting.duration("join.timeout", Duration.ofSeconds(20), Duration.ZERO, Duration.ofDays(1)));
