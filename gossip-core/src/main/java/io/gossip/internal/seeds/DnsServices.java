@@ -42,6 +42,8 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 
 	private static final Pattern RECORD = Pattern.compile("(\\d{1,5}) (\\d{1,5}) (\\d{1,5}) (\\S{1,255})");
 
+	private static final boolean IS_IPV4_ONLY = Boolean.getBoolean("java.net.preferIPv4Stack");
+
 	private final String servers;
 
 	/**
@@ -78,7 +80,7 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 		List<InetAddress> found = new ArrayList<>();
 		try {
 			// One query for both types would ask for ANY, which many servers refuse.
-			for (String type : Boolean.getBoolean("java.net.preferIPv4Stack") ? List.of("A") : List.of("A", "AAAA")) {
+			for (String type : IS_IPV4_ONLY ? List.of("A") : List.of("A", "AAAA")) {
 				// Some resolvers never answer for AAAA, which must not hold up the rest.
 				for (String literal : records(name, type, found.isEmpty())) {
 					found.add(InetAddress.getByName(literal));
@@ -105,6 +107,14 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 		environment.put("com.sun.jndi.dns.timeout.initial", isPatient ? TIMEOUT_MILLIS : SHORT_TIMEOUT_MILLIS);
 		environment.put("com.sun.jndi.dns.timeout.retries", isPatient ? TRIES : "1");
 		InitialDirContext context = new InitialDirContext(environment);
+		if (IS_IPV4_ONLY) {
+			// JDK 25 would give up at an IPv6 server. The context lists those of the
+			// host.
+			String all = String.valueOf(context.getEnvironment().get(Context.PROVIDER_URL));
+			context.close();
+			environment.put(Context.PROVIDER_URL, all.replaceAll("dns://\\[\\S+ ?", "").strip());
+			context = new InitialDirContext(environment);
+		}
 		try {
 			Attribute records = context.getAttributes(name.endsWith(".") ? name : name + ".", new String[] { type })
 				.get(type);

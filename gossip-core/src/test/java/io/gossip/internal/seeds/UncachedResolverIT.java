@@ -68,7 +68,7 @@ class UncachedResolverIT {
 		assertThat(this.server.questions).hasValue(0);
 	}
 
-	/** JDK 25 throws one for an IPv6 name server if the JVM has only an IPv4 stack. */
+	/** JDK 25 throws one for an IPv6 name server if the host has no IPv6 stack. */
 	@Test
 	void anUncheckedExceptionOfTheDnsClientLeavesTheLookupToTheJvm() throws IOException {
 		Path empty = Files.writeString(this.folder.resolve("empty"), "");
@@ -78,12 +78,12 @@ class UncachedResolverIT {
 
 	@Tag("system")
 	@ParameterizedTest
-	@CsvSource({ "false, 2", "true, 1" })
-	void aJvmWithOnlyAnIpv4StackGetsNoIpv6Addresses(boolean isIpv4Only, int count) {
+	@CsvSource({ "false, '', 2", "true, '', 1", "true, 'dns://[::1]:1 ', 1" })
+	void aJvmWithOnlyAnIpv4StackUsesNeitherAddressesNorServersOfIpv6(boolean isIpv4Only, String first, int count) {
 		this.server.hosts.put("orders.", 1);
 		this.server.isDualStack = true;
 		try (ChildProcess process = ChildProcess
-			.java("-Djava.net.preferIPv4Stack=" + isIpv4Only, Lookup.class.getName(), this.server.url())
+			.java("-Djava.net.preferIPv4Stack=" + isIpv4Only, Lookup.class.getName(), first + this.server.url())
 			.start()) {
 			process.awaitOutput("Found");
 			assertThat(process.output()).contains("Found " + count);
