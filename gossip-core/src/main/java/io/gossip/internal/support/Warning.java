@@ -75,7 +75,7 @@ public enum Warning {
 	CONNECTIONS_LIMIT(null),
 
 	/** The member table has no room for a live member. */
-	MEMBERS_LIMIT(Duration.ofMinutes(1)),
+	MEMBERS_LIMIT(Duration.ofMinutes(2)),
 
 	/** This node does not keep up with its packets. */
 	OVERLOADED(Duration.ofMinutes(2)),

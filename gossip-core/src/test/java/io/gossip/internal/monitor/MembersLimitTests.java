@@ -34,7 +34,7 @@ class MembersLimitTests {
 			assertThat(warningsAfter(10)).singleElement().asString().contains("gossip.advanced.limits.max-members (4)");
 		}
 		ignored.leave();
-		assertThat(warningsAfter(70)).isEmpty();
+		assertThat(warningsAfter(130)).isEmpty();
 	}
 
 }
