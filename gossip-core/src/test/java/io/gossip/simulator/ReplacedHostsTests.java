@@ -140,19 +140,30 @@ class ReplacedHostsTests {
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(failures);
 	}
 
-	@Test
-	void ifOnlySomeMembersOfAnExpiredZoneReturnTheOthersFailAgain() {
-		SimulatedCluster world = threeZones(15, 1);
+	@ParameterizedTest
+	@CsvSource({ "15, 4, 15", "60, 1, 60" })
+	void ifOnlySomeMembersOfAnExpiredZoneReturnTheOthersFailAgain(int nodes, int survivors, int seconds) {
+		SimulatedCluster world = threeZones(nodes, 1);
 		Cut cut = world.cutZone(LOST);
-		world.run(ZONE_TIMEOUT);
-		Node victim = world.zone(LOST).get(0);
-		victim.vanish();
+		world.run(ZONE_TIMEOUT.plus(MINUTE));
+		List<Node> victims = world.zone(LOST).subList(survivors, nodes / 3);
+		victims.forEach(Node::vanish);
 		world.run(MINUTE);
 		cut.heal();
-		Node observer = world.node(0);
-		assertThat(world.runUntil((all) -> observer.stateOf(victim) == MemberState.ALIVE, MINUTE)).isTrue();
-		assertThat(world.runUntil((all) -> observer.stateOf(victim) == MemberState.FAILED, Duration.ofSeconds(15)))
-			.isTrue();
+		assertThat(world.runUntil((all) -> all.node(0).stateOf(victims.get(0)) == MemberState.ALIVE, MINUTE)).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(seconds))).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "36, 1", "60, 1" })
+	void aNewcomerBeforeTheTimeoutKeepsItsZoneReachableUntilTheLostMembersHaveFailed(int nodes, long seed) {
+		SimulatedCluster world = threeZones(nodes, seed);
+		world.failZone(LOST);
+		world.run(Duration.ofSeconds(40));
+		List<Node> newcomers = startInLostZone(world, 1);
+		world.run(Duration.ofMinutes(2));
+		assertThat(count(world, MemberEvent.Failed.class, newcomers)).isZero();
+		assertThat(running(world)).allMatch((node) -> node.view().size() == 2 * nodes / 3 + 1);
 	}
 
 	@ParameterizedTest
@@ -162,6 +173,7 @@ class ReplacedHostsTests {
 		newcomersInALostZoneAreNotDeclaredFailedAndReviveNobody(15, 1, seed);
 		newcomersInALostZoneAreNotDeclaredFailedAndReviveNobody(36, 12, seed);
 		newcomersInALostZoneAreNotDeclaredFailedAndReviveNobody(150, 1, seed);
+		aNewcomerBeforeTheTimeoutKeepsItsZoneReachableUntilTheLostMembersHaveFailed(60, seed);
 	}
 
 	@Test

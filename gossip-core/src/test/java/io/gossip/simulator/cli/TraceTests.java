@@ -30,7 +30,7 @@ class TraceTests {
 			ea25a797e6a41786, soak --nodes 14 --zones 3 --seed 21 --duration 15s
 			1b20795c1c279af0, soak --nodes 16 --zones 2 --seed 32 --duration 20s
 			c018f9fcc0aec9e5, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			dc4b75e4c36702fc, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			7d13cb1cf3ad080e, soak --nodes 20 --zones 3 --seed 33 --duration 30s
 			c98e86f9324175db, soak --nodes 20 --zones 3 --seed 34 --duration 30s
 			db409b5794d4cdeb, soak --nodes 12 --seed 1 --duration 20s --encrypt real
 			4264d81d1b2b9d18, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size

@@ -93,6 +93,7 @@ public final class ZoneFailureDetector {
 			return;
 		}
 		if (this.lastHeard.onHeard(nowNanos, zone)) {
+			this.probes.onReturned(zone, slot);
 			setReachable(nowNanos, zone);
 		}
 		if (!this.zones.contains(zone)) {

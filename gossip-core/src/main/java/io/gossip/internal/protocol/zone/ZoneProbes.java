@@ -97,6 +97,10 @@ public final class ZoneProbes {
 		// Failed members may show that a zone is back, but their silence proves nothing.
 		test.pinged = ping(TEST_PINGS, (slot) -> this.table.zone(slot) == zone
 				&& (this.table.isLive(slot) || (this.zones.isDeduced(slot) && this.zones.contains(zone))));
+		int returned = this.table.slotOf(test.returnedId);
+		if (returned != MembershipTable.NO_SLOT && this.table.isLive(returned)) {
+			this.peers.sendPlainPing(returned, this.sequence);
+		}
 		int own = this.table.zone(MembershipTable.SELF);
 		if (ping(CONTROL_PINGS, (slot) -> this.table.zone(slot) == own && isWell(slot)) == 0) {
 			// Ping members of other zones, even though those may be unreachable too,
@@ -140,6 +144,14 @@ public final class ZoneProbes {
 		for (int other = 1; this.running > 0 && other <= this.table.zones().count(); other++) {
 			this.tests.of(other).isHeardElsewhere |= other != zone;
 		}
+	}
+
+	/**
+	 * Records the member that has made a zone reachable again. Later tests also ping it,
+	 * because it may be the only one there that runs, and a sample would often miss it.
+	 */
+	void onReturned(int zone, int slot) {
+		this.tests.of(zone).returnedId = this.table.id(slot);
 	}
 
 	/**
@@ -201,6 +213,9 @@ public final class ZoneProbes {
 
 		/** The number of members of the zone that were pinged. */
 		private int pinged;
+
+		/** The identity of the member that has made the zone reachable again, or 0. */
+		private long returnedId;
 
 		/**
 		 * Whether this node has received a packet from another zone since the test began.
