@@ -237,12 +237,11 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	NodeParticipant gossipInitialRegistration(GossipNode node, Environment environment) {
+	InitialRegistration gossipInitialRegistration(GossipNode node, Environment environment) {
 		if (!environment.getProperty("spring.cloud.service-registry.auto-registration.enabled", Boolean.class, true)) {
 			node.services().putLibraryMetadata(ServiceMetadata.UNREGISTERED, "true");
 		}
-		return new NodeParticipant() {
-		};
+		return new InitialRegistration();
 	}
 
 	@Bean
@@ -303,6 +302,11 @@ public final class GossipAutoConfiguration {
 		RefreshExemption gossipRefreshExemption(ConfigurableEnvironment environment) {
 			return new RefreshExemption(environment);
 		}
+
+	}
+
+	/** Makes the node wait with its start until it is hidden, if it should be. */
+	static final class InitialRegistration implements NodeParticipant {
 
 	}
 

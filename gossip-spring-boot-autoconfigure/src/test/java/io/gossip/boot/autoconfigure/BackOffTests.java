@@ -24,6 +24,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.reactive.StandardReactiveWebEnvironment;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -138,6 +139,7 @@ class BackOffTests {
 			// The context counts as both kinds of web application.
 			getBeanFactory().registerScope("session", new SimpleThreadScope());
 			registerBeanDefinition("healthEndpoint", new RootBeanDefinition(HealthEndpoint.class));
+			registerBeanDefinition("healthEndpointGroups", new RootBeanDefinition(HealthEndpointGroups.class));
 			registerBeanDefinition("meterRegistry", new RootBeanDefinition(SimpleMeterRegistry.class));
 			if (type != null) {
 				registerBeanDefinition(name, new RootBeanDefinition(type));
