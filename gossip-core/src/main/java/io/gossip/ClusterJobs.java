@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The cluster remembers the last run of each job, so a time that falls into a handover or
  * an outage is made up by the next owner. If several times have been missed, one run for
- * the latest makes up all of them. A run that a crash has interrupted is repeated once,
- * and one that shutdowns interrupt is begun up to 16 times. A job receives its scheduled
- * time, which allows it to be idempotent.
+ * the latest makes up all of them. A scheduled run that a crash has interrupted is
+ * repeated once, and one that shutdowns interrupt is begun up to 16 times. A job receives
+ * its scheduled time, which allows it to be idempotent.
  *
  * <p>
  * Each job runs on a background thread of its own and never overlaps itself. An exception

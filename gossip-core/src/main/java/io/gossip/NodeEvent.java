@@ -107,8 +107,9 @@ public sealed interface NodeEvent extends ClusterEvent {
 	}
 
 	/**
-	 * No member of a zone answers. They are not declared failed yet, because the link
-	 * between the zones may be at fault, but they should not receive requests.
+	 * No member of a zone with at least five members answers. They are not declared
+	 * failed yet, because the link between the zones may be at fault, but they should not
+	 * receive requests.
 	 */
 	final class ZoneUnreachable implements NodeEvent {
 

@@ -30,7 +30,7 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * A {@link HealthIndicator} of a gossip node. The health is DOWN if the node has stopped
- * because of an internal error, or if another live node has its name. It is
+ * because of an internal error, or has found its name taken while joining. It is
  * OUT_OF_SERVICE during the first attempt to join, and from the moment when it begins to
  * leave. If the node is isolated, or its view differs from that of most members, it is
  * still UP, because a network partition must not take every instance out of service. The
