@@ -26,6 +26,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 
@@ -84,6 +85,10 @@ class MisbehavingListenersTests {
 		Diagnostics second = this.applications.world().node(1).gossipNode().diagnostics();
 		List<Integer> shown = new ArrayList<>();
 		this.applications.start(TestNode.application(Object.class).listeners((event) -> {
+			if (event instanceof ContextRefreshedEvent) {
+				// The values must arrive while the events are still held.
+				this.applications.run(10);
+			}
 			if (event instanceof PayloadApplicationEvent<?> ours && ours.getPayload() instanceof ClusterValueChanged) {
 				this.applications.run(secondsEach);
 				shown.add(second.status().warnings().size());
