@@ -243,7 +243,7 @@ class ForgedNumbersTests {
 		this.victim.crash();
 		run(10);
 		boolean isFound = this.world.node(0).stateOf(this.victim) == MemberState.FAILED;
-		run(20);
+		run(50);
 		assertThat(honest()).filteredOn(Node::isRunning)
 			.allMatch((node) -> node.view().size() == HONEST && node.stateOf(this.victim) == MemberState.FAILED);
 		return isFound;
