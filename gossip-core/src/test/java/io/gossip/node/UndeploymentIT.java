@@ -31,8 +31,9 @@ class UndeploymentIT {
 	@Test
 	void theClassLoaderOfAClosedNodeCanBeCollected() throws Exception {
 		WeakReference<ClassLoader> loader = deployAndUndeploy();
-		flushTheCachesOfTheJdk();
 		eventually("the class loader is collected", () -> {
+			// A soft reference is not cleared while an ending thread holds its target.
+			flushTheCachesOfTheJdk();
 			System.gc();
 			return loader.get() == null;
 		});
