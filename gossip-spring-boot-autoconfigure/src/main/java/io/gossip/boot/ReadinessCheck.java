@@ -16,7 +16,8 @@ public interface ReadinessCheck {
 	/**
 	 * Returns whether the instance can serve requests. The instance is treated as not
 	 * ready if this method throws an exception, which is logged, or takes longer than
-	 * five seconds.
+	 * five seconds. A call that hangs for 30 seconds or more may be overtaken by the
+	 * next, and its result is then ignored.
 	 */
 	boolean isReady();
 
