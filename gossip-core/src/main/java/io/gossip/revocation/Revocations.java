@@ -2,7 +2,6 @@ package io.gossip.revocation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -431,8 +430,7 @@ public final class Revocations implements AutoCloseable {
 		this.failure = null;
 		this.services.warn(UNREADABLE, null);
 		this.services.warn(DAMAGED, null);
-		boolean isDeleted = this.file != null && !read.equals(RevocationList.NONE) && !Files.exists(this.file.path());
-		if (this.isUnsaved || isDeleted || !read.equals(before.list())) {
+		if (this.isUnsaved || !read.equals(before.list())) {
 			save(read);
 		}
 		if (!isNews) {

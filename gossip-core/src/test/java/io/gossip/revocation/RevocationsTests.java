@@ -375,8 +375,9 @@ class RevocationsTests {
 		}
 	}
 
+	/** The state directory may be on a volume that hangs. */
 	@Test
-	void aDeletedFileIsWrittenAgain(@TempDir Path folder) throws IOException {
+	void readingAnUnchangedListDoesNotLookForTheFileButAChangeRestoresIt(@TempDir Path folder) throws IOException {
 		VirtualTime time = new VirtualTime();
 		GossipNode node = time.standalone(
 				GossipConfig.builder().set(Settings.NODE_NAME, "one").set(Settings.STATE_DIRECTORY, folder).build());
@@ -385,7 +386,10 @@ class RevocationsTests {
 			one.start();
 			one.revoke("two", "");
 			Files.delete(file.path());
-			time.run(MAX_AGE);
+			time.run(MAX_AGE.multipliedBy(2));
+			assertThat(one.status().confirmed()).isTrue();
+			assertThat(file.path()).doesNotExist();
+			one.revoke("three", "");
 			assertThat(file.read()).isEqualTo(this.store.list());
 		}
 	}
