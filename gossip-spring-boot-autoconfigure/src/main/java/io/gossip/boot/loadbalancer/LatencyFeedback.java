@@ -5,14 +5,14 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
 
 /**
  * Measures how long the calls through Spring Cloud's load balancer take. Spring Cloud
  * also measures this, but not for calls by {@code RestClient}.
  */
 final class LatencyFeedback implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+
+	private static final int TOO_MANY_REQUESTS = 429;
 
 	private final CallLatencies latencies;
 
@@ -36,9 +36,10 @@ final class LatencyFeedback implements LoadBalancerLifecycle<Object, Object, Ser
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> context) {
 		CallOutcome outcome = CallOutcome.of(context);
-		HttpStatusCode status = outcome.status();
-		this.latencies.onEnd(context.getLoadBalancerRequest(), outcome.thrown() != null || (status != null
-				&& (status.is5xxServerError() || status.isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS))));
+		// A number, because this class must also load without spring-web.
+		int status = (outcome.status() != null) ? outcome.status().value() : 0;
+		this.latencies.onEnd(context.getLoadBalancerRequest(),
+				outcome.thrown() != null || status / 100 == 5 || status == TOO_MANY_REQUESTS);
 	}
 
 }
