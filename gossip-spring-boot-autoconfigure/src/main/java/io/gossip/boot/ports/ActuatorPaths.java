@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementServerProperties;
 import org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath;
 import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -24,6 +25,9 @@ public final class ActuatorPaths {
 	/** Whether Actuator is on the class path. */
 	public static final boolean IS_PRESENT = isPresent("actuate.autoconfigure.web.server.ManagementPortType");
 
+	/** A WAR may lack this module of Spring Boot. */
+	private static final boolean WEB_SERVER = isPresent("web.server.context.WebServerApplicationContext");
+
 	private static final boolean MVC = isPresent("webmvc.autoconfigure.DispatcherServletPath");
 
 	private static final boolean JERSEY = isPresent("jersey.autoconfigure.JerseyApplicationPath");
@@ -37,9 +41,8 @@ public final class ActuatorPaths {
 
 	/** Returns whether this is the server of a separate management port. */
 	public static boolean isManagementServer(ApplicationContext server) {
-		// In this order, because a WAR may lack Spring Boot's web server module.
-		return IS_PRESENT && ManagementPortType.get(server.getEnvironment()) == ManagementPortType.DIFFERENT
-				&& WebServerApplicationContext.hasServerNamespace(server, "management");
+		// Its environment would mislead, as system properties outrank arguments there.
+		return WEB_SERVER && WebServerApplicationContext.hasServerNamespace(server, "management");
 	}
 
 	/**
@@ -74,9 +77,9 @@ public final class ActuatorPaths {
 
 	private static String contextPath(ApplicationContext server) {
 		if (server instanceof ReactiveWebApplicationContext) {
-			// The handler that applies this property does not reveal it.
-			String property = isManagementServer(server) ? "management.server.base-path" : "spring.webflux.base-path";
-			return server.getEnvironment().getProperty(property, "").strip();
+			// The handler that applies this path does not reveal it.
+			return isManagementServer(server) ? server.getBean(ManagementServerProperties.class).getBasePath()
+					: server.getEnvironment().getProperty("spring.webflux.base-path", "").strip();
 		}
 		// The name of a servlet application is the context path of its running server.
 		return server.getApplicationName();
