@@ -57,10 +57,10 @@ final class OpenPaths {
 			}
 			else {
 				endpoints.stream().flatMap(OpenPaths::pathsOf).forEach(paths::add);
+				if (isManagement) {
+					paths.add("/"); // the links to the endpoints
+				}
 			}
-		}
-		if (isManagement) {
-			paths.add("/"); // the links to the endpoints, if there is no base path
 		}
 		String servlet = ActuatorPaths.servletPath(server);
 		// Jersey also serves each path with a slash at its end.

@@ -95,6 +95,24 @@ class ActuatorPathsIT {
 		assertStatus("management", 503, "/orders");
 	}
 
+	@Test
+	void theRootOfAManagementPortIsRefusedIfTheEndpointsHaveABasePath() throws Exception {
+		run(WebApplicationType.REACTIVE, OWN_PORT, "--test.home=true");
+		assertStatus("management", 503, "/");
+	}
+
+	/** In the management port's own environment, system properties come first. */
+	@Test
+	void anArgumentOverridesASystemPropertyThatNamesTheMainPortForManagement() throws Exception {
+		ConfigurableApplicationContext started = TestPropertyValues
+			.of("server.port=8080", "management.server.port=8080")
+			.applyToSystemProperties(() -> start(WebApplicationType.SERVLET, "--server.port=0", OWN_PORT));
+		assertThat(TestNode.cluster(started).localMember().metadata())
+			.containsEntry(ServiceMetadata.HTTP_PORT, port("server"))
+			.containsEntry(ServiceMetadata.MANAGEMENT_PORT, port("management"));
+		assertStatus("management", 200, "/actuator/health/liveness");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "SERVLET, /shop/mvc", "REACTIVE, /flux" })
 	void onlyThePathsOfTheRunningStackCount(WebApplicationType type, String prefix) throws Exception {
@@ -149,8 +167,12 @@ class ActuatorPathsIT {
 		return this.context;
 	}
 
+	private String port(String server) {
+		return requireNonNull(this.context).getEnvironment().getRequiredProperty("local." + server + ".port");
+	}
+
 	private void assertStatus(String server, int status, String... paths) throws Exception {
-		String port = requireNonNull(this.context).getEnvironment().getRequiredProperty("local." + server + ".port");
+		String port = port(server);
 		for (String path : paths) {
 			HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
 			HttpResponse<String> response = TestNode.HTTP.send(request, HttpResponse.BodyHandlers.ofString());
@@ -187,6 +209,12 @@ class ActuatorPathsIT {
 		@Bean
 		RouterFunction<ServerResponse> orders() {
 			return RouterFunctions.route().GET("/orders", (request) -> ServerResponse.ok().build()).build();
+		}
+
+		@Bean
+		@ConditionalOnProperty("test.home")
+		RouterFunction<ServerResponse> home() {
+			return RouterFunctions.route().GET("/", (request) -> ServerResponse.ok().build()).build();
 		}
 
 		@Bean
