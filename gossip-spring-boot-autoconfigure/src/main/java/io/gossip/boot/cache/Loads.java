@@ -72,7 +72,8 @@ final class Loads {
 		}
 	}
 
-	private void abandon(Load load) {
+	/** Ends a load whose value must not be stored. */
+	synchronized void abandon(Load load) {
 		load.isObsolete = true;
 		end(load);
 	}

@@ -73,6 +73,19 @@ final class SynchronizedLoads {
 		return flight;
 	}
 
+	/**
+	 * Keeps the results of the running loads of a key from outlasting a put, as the lock
+	 * of a plain cache would. The caller's own are spared, because a method may put the
+	 * key that it loads.
+	 */
+	synchronized void abandonOnOtherThreads(Object key) {
+		for (Flight running : this.flights.getOrDefault(key.hashCode(), List.of())) {
+			if (running.thread != Thread.currentThread() && running.key.equals(key)) {
+				this.loads.abandon(running.load);
+			}
+		}
+	}
+
 	private synchronized void remove(Flight flight) {
 		this.flights.computeIfPresent(flight.hash, (hash, ofHash) -> {
 			ofHash.remove(flight);
