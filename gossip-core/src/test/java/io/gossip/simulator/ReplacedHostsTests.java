@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
@@ -94,6 +95,34 @@ class ReplacedHostsTests {
 		assertThat(count(world, MemberEvent.Joined.class, lost)).as("joins of the lost members").isEqualTo(joins);
 		assertThat(running(world)).allMatch((node) -> node.view().unreachableZones().isEmpty());
 		assertThat(world.isConverged()).isTrue();
+	}
+
+	/** Its own probes would take half a minute on average, and up to several minutes. */
+	@Test
+	void anInstanceThatStartedDuringAnOutageSoonLearnsThatTheOldMembersOfTheZoneHaveFailed() {
+		double seconds = LongStream.rangeClosed(1, 10)
+			.mapToDouble((seed) -> timeForWhichALateInstanceTrustsTheLostMembers(seed).toMillis() / 1000.0)
+			.average()
+			.orElseThrow();
+		System.out.printf("The lost members counted as alive for %.1f s on average%n", seconds);
+		assertThat(seconds).isLessThan(15);
+	}
+
+	private static Duration timeForWhichALateInstanceTrustsTheLostMembers(long seed) {
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(15).zones(3).seedNodes(2).seed(seed));
+		List<Node> lost = world.zone(LOST);
+		world.failZone(LOST);
+		world.run(Duration.ofMinutes(5));
+		Node late = world.addNode();
+		late.start();
+		world.run(Duration.ofMinutes(3));
+		assertThat(lost).allMatch((node) -> late.stateOf(node).isLive() && !world.node(0).stateOf(node).isLive());
+		startInLostZone(world, 1);
+		assertThat(world.runUntil((all) -> late.view().unreachableZones().isEmpty(), MINUTE)).isTrue();
+		Duration start = world.now();
+		world.runUntil((all) -> lost.stream().noneMatch((node) -> late.stateOf(node) == MemberState.ALIVE),
+				Duration.ofMinutes(5));
+		return world.now().minus(start);
 	}
 
 	@Test

@@ -214,7 +214,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public boolean mayReport(int slot) {
-		return !this.zones.hasExpired(slot);
+		return !this.zones.hasExpired(slot) || this.zones.isReachable(slot);
 	}
 
 	@Override
