@@ -75,14 +75,16 @@ final class SynchronizedLoads {
 
 	/**
 	 * Keeps the results of the running loads of a key from outlasting a put, as the lock
-	 * of a plain cache would. The caller's own are spared, because a method may put the
-	 * key that it loads.
+	 * of a plain cache would. A method that puts the key which it is loading changes
+	 * nothing, and must not abandon its own load or its successor.
 	 */
 	synchronized void abandonOnOtherThreads(Object key) {
-		for (Flight running : this.flights.getOrDefault(key.hashCode(), List.of())) {
-			if (running.thread != Thread.currentThread() && running.key.equals(key)) {
-				this.loads.abandon(running.load);
-			}
+		List<Flight> ofKey = this.flights.getOrDefault(key.hashCode(), List.of())
+			.stream()
+			.filter((running) -> running.key.equals(key))
+			.toList();
+		if (ofKey.stream().noneMatch((running) -> running.thread == Thread.currentThread())) {
+			ofKey.forEach((running) -> this.loads.abandon(running.load));
 		}
 	}
 
