@@ -33,6 +33,7 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 	private static final List<String> OPTIONAL = List.of("io.netty.handler.ssl.SslHandler",
 			"io.netty.channel.IoHandler",
 			"org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType",
+			"org.springframework.boot.web.server.context.WebServerApplicationContext",
 			"org.springframework.boot.webmvc.autoconfigure.DispatcherServletPath",
 			"org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath");
 

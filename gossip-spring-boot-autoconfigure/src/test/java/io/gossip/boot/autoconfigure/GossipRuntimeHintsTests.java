@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletPath;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +26,8 @@ class GossipRuntimeHintsTests {
 				view.getClass().getName(), view.members().get(0).getClass().getName(),
 				GossipProperties.Discovery.class.getName(), Preset.class.getName(),
 				"com.sun.jndi.dns.DnsContextFactory", ManagementPortType.class.getName(),
-				DispatcherServletPath.class.getName(), JerseyApplicationPath.class.getName());
+				DispatcherServletPath.class.getName(), JerseyApplicationPath.class.getName(),
+				WebServerApplicationContext.class.getName());
 	}
 
 }
