@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 
 import io.gossip.MemberEvent;
@@ -32,10 +33,14 @@ class ReplacedHostsTests {
 	private static final int LOST = 2;
 
 	private static SimulatedCluster threeZones(int nodes, long seed) {
+		return threeZones(nodes, 2, seed);
+	}
+
+	private static SimulatedCluster threeZones(int nodes, int seedNodes, long seed) {
 		return Worlds.up(SimulatedCluster.builder()
 			.nodes(nodes)
 			.zones(3)
-			.seedNodes(2)
+			.seedNodes(seedNodes)
 			.seed(seed)
 			.config(GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, ZONE_TIMEOUT).build()));
 	}
@@ -123,6 +128,24 @@ class ReplacedHostsTests {
 		world.runUntil((all) -> lost.stream().noneMatch((node) -> late.stateOf(node) == MemberState.ALIVE),
 				Duration.ofMinutes(5));
 		return world.now().minus(start);
+	}
+
+	/** A firewall rule or a broken route may affect only the old hosts. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void aNewcomerMakesNobodyDoubtTheOldMembersThatOnlySomeZonesCannotReach(int cutZones) {
+		SimulatedCluster world = threeZones(45, 3, 1);
+		List<Node> old = world.zone(LOST);
+		BiPredicate<Node, Node> isCut = (from, to) -> from.zoneIndex() < cutZones && old.contains(to);
+		world.partitionPairs((one, other) -> isCut.test(one, other) || isCut.test(other, one));
+		world.run(ZONE_TIMEOUT.plus(MINUTE));
+		assertThat(old).allMatch((node) -> world.node(0).stateOf(node) == MemberState.FAILED);
+		long failures = count(world, MemberEvent.Failed.class, old);
+		long suspicions = count(world, MemberEvent.Suspected.class, old);
+		startInLostZone(world, 1);
+		world.run(ZONE_TIMEOUT);
+		assertThat(count(world, MemberEvent.Failed.class, old)).isEqualTo(failures);
+		assertThat(count(world, MemberEvent.Suspected.class, old)).isEqualTo(suspicions);
 	}
 
 	@Test
