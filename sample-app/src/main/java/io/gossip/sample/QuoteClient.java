@@ -2,6 +2,7 @@ package io.gossip.sample;
 
 import java.util.Objects;
 
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
@@ -15,7 +16,7 @@ public class QuoteClient {
 
 	private final RestClient restClient;
 
-	QuoteClient(RestClient.Builder builder) {
+	QuoteClient(@LoadBalanced RestClient.Builder builder) {
 		this.restClient = builder.baseUrl("http://quotes").build();
 	}
 

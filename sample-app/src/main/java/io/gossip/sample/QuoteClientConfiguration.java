@@ -4,6 +4,7 @@ import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfig
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Scope;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -14,9 +15,14 @@ import org.springframework.web.client.RestClient;
 @Configuration(proxyBeanMethods = false)
 class QuoteClientConfiguration {
 
-	@Bean
+	/**
+	 * Only clients that ask for {@code @LoadBalanced} get this builder, and each gets its
+	 * own.
+	 */
+	@Bean(defaultCandidate = false)
+	@Scope("prototype")
 	@LoadBalanced
-	RestClient.Builder restClientBuilder(RestClientBuilderConfigurer configurer) {
+	RestClient.Builder loadBalancedRestClientBuilder(RestClientBuilderConfigurer configurer) {
 		return configurer.configure(RestClient.builder());
 	}
 

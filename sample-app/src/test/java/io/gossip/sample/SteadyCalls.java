@@ -38,10 +38,12 @@ final class SteadyCalls implements AutoCloseable {
 
 	private SteadyCalls(ApplicationContext caller) {
 		ClientHttpRequestFactory factory = new JdkClientHttpRequestFactory();
-		this.client = caller.getBean(RestClient.Builder.class).clone().requestFactory((uri, method) -> {
-			this.port = uri.getPort();
-			return factory.createRequest(uri, method);
-		}).build();
+		this.client = caller.getBean("loadBalancedRestClientBuilder", RestClient.Builder.class)
+			.requestFactory((uri, method) -> {
+				this.port = uri.getPort();
+				return factory.createRequest(uri, method);
+			})
+			.build();
 	}
 
 	/** Begins one call after the other, so that none pile up on a slow machine. */

@@ -7,6 +7,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
@@ -17,19 +18,16 @@ import org.springframework.web.client.RestClient;
 @Component
 class QuoteClient {
 
-	private final RestClient.Builder builder;
+	private final RestClient client;
 
-	QuoteClient(RestClient.Builder builder) {
-		this.builder = builder;
-	}
+	// docs: builder.baseUrl
 
 	@Nullable Quote quote() {
-		return
-		// docs: builder.baseUrl
+		return this.client.get().uri("/quote").retrieve().body(Quote.class);
 	}
 
-	@Nullable Quote quoteWithoutSpringCloud(GossipCluster cluster) {
-		// docs: RestClient.create(member.uri())
+	@Nullable Quote quoteWithoutSpringCloud(GossipCluster cluster, RestClient client) {
+		// docs: client.get().uri(member.uri()
 		return quote;
 	}
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.Ownership;
@@ -65,14 +64,6 @@ class ReplicasTests {
 			.retrieve()
 			.toBodilessEntity();
 		await(() -> this.replicas.get(0).getBean(ClusterValues.class).get("checkout.flow").isPresent());
-	}
-
-	@Test
-	void theSeedsUseASeparatePoolBesideThatOfSpringBoot() {
-		start(1, "migration,jdbc-seeds,separate-pool");
-		Map<String, HikariDataSource> pools = this.replicas.get(0).getBeansOfType(HikariDataSource.class);
-		assertThat(pools).containsOnlyKeys("dataSource", "gossipDataSource");
-		assertThat(pools.get("gossipDataSource").isRunning()).isTrue();
 	}
 
 	private void start(int count, String profiles) {

@@ -28,6 +28,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,7 +80,8 @@ class TwoInstancesTests {
 	void aMemberCanBeCalledWithoutSpringCloud() {
 		GossipCluster cluster = orders.getBean(GossipCluster.class);
 		await(() -> !cluster.view().instancesOf("quotes").isEmpty());
-		assertThat(orders.getBean(QuoteClient.class).quoteWithoutSpringCloud(cluster)).extracting(Quote::by)
+		RestClient client = orders.getBean(RestClient.Builder.class).build();
+		assertThat(orders.getBean(QuoteClient.class).quoteWithoutSpringCloud(cluster, client)).extracting(Quote::by)
 			.isEqualTo("quotes");
 	}
 

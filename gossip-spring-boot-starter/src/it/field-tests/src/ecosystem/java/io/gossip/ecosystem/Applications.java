@@ -1,7 +1,10 @@
 package io.gossip.ecosystem;
 
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -25,6 +28,7 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -75,6 +79,11 @@ final class Applications {
 			this.pool.acquireUninterruptibly();
 			this.pool.release();
 			return this.name;
+		}
+
+		@PostMapping("/*/upload")
+		String upload(InputStream body) throws IOException {
+			return body.transferTo(OutputStream.nullOutputStream()) + " bytes";
 		}
 
 	}

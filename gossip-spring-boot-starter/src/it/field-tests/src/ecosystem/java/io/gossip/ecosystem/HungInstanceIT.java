@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -82,14 +81,7 @@ class HungInstanceIT {
 
 	@Test
 	void theGatewayOfTheGuideRetriesOnAnotherInstance(@TempDir Path directory) throws IOException {
-		String guide = Files.readString(Path.of("../../../docs/service-discovery.md"));
-		String yaml = Pattern.compile("(?s)## Gateways.*?```yaml(.*?)```")
-			.matcher(guide)
-			.results()
-			.findFirst()
-			.orElseThrow()
-			.group(1)
-			.replace("/quote/**", "/who");
+		String yaml = GatewayRecipeIT.yaml().replace("/quote/**", "/who");
 		Fleet.Instance gateway = start(Applications.Plain.class, Set.of(Library.GATEWAY),
 				Stream.concat(ON_NETTY.stream(), Stream
 					.of("--spring.config.import=" + Files.writeString(directory.resolve("guide.yml"), yaml).toUri())));
