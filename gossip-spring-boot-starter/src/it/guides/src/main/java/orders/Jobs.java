@@ -6,6 +6,8 @@ import io.gossip.ClusterJobs;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -18,6 +20,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class Jobs {
+
+	private final Logger logger = LoggerFactory.getLogger(Jobs.class);
 
 	private final Ownership ownership;
 

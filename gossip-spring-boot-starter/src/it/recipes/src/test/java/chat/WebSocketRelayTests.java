@@ -85,6 +85,16 @@ class WebSocketRelayTests {
 	}
 
 	@Test
+	void aTickerThatEveryInstanceSendsArrivesOnceWithTheHeaderRelayed() throws Exception {
+		List<Client> both = List.of(connect(first, "ann"), connect(second, "bob"));
+		for (ConfigurableApplicationContext instance : List.of(first, second)) {
+			template(instance).convertAndSend(NEWS, (Object) "tick", Map.<String, Object>of("relayed", true));
+		}
+		flush();
+		assertThat(both).allSatisfy((client) -> assertThat(client.texts()).containsExactly("tick"));
+	}
+
+	@Test
 	void aMessageKeepsItsBodyContentTypeAndHeaders() throws Exception {
 		Client local = connect(first, "ann");
 		Client remote = connect(second, "ann");

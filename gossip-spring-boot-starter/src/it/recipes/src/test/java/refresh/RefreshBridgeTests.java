@@ -23,6 +23,7 @@ import support.Instances;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.bus.ServiceMatcher;
@@ -67,7 +68,7 @@ class RefreshBridgeTests {
 		instances = new Instances(RefreshApplication.class, "--spring.config.import=file:" + configuration);
 		first = instances.join("orders", "--spring.cloud.bus.id=orders:8080");
 		second = instances.join("orders", "--spring.cloud.bus.id=orders:8080");
-		billing = instances.join("billing");
+		billing = instances.join("billing", "--management.endpoints.web.exposure.include=*");
 		second.addApplicationListener((ApplicationListener<ApplicationEvent>) (event) -> {
 			if (event instanceof RemoteApplicationEvent && !(event instanceof AckRemoteApplicationEvent)) {
 				EVENTS.add(event);
@@ -141,6 +142,12 @@ class RefreshBridgeTests {
 		assertThat(EVENTS).hasSize(2).hasOnlyElementsOfType(RefreshRemoteApplicationEvent.class);
 		assertThat(second.isActive()).isTrue();
 		assertThat(second.getEnvironment().getProperty("accepted")).isNull();
+	}
+
+	@Test
+	void exposingAllEndpointsOpensOnlyTheRefreshOfTheBus() {
+		assertThat(billing.getBean(PathMappedEndpoints.class).getAllRootPaths()).contains("busrefresh", "env")
+			.doesNotContain("busenv", "busshutdown");
 	}
 
 	@Test
