@@ -223,9 +223,9 @@ public final class Sync implements SyncActions {
 	}
 
 	/**
-	 * Returns whether the peer has started elsewhere since a zone fell silent, so that
-	 * its own timeout may still be running. Any other peer that lists an expired member
-	 * as live can probably reach it.
+	 * Returns whether the peer is elsewhere and has started or changed since a zone fell
+	 * silent, so that its own timeout may still be running. Any other peer that lists an
+	 * expired member as live can probably reach it.
 	 */
 	private boolean hasPeerMissedOutage(int zone) {
 		int slot = this.table.slotOf(this.peerId);
