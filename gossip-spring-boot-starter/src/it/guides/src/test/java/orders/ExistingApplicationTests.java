@@ -44,7 +44,8 @@ class ExistingApplicationTests {
 					"--management.endpoint.health.show-details=always",
 					"--spring.datasource.url=jdbc:h2:mem:existing;INIT=CREATE SCHEMA IF NOT EXISTS SHOP",
 					"--spring.datasource.hikari.schema=SHOP", "--spring.datasource.hikari.pool-name=shop",
-					"--spring.datasource.hikari.minimum-idle=5", "--spring.datasource.hikari.connection-timeout=20000");
+					"--spring.datasource.hikari.auto-commit=false", "--spring.datasource.hikari.minimum-idle=5",
+					"--spring.datasource.hikari.connection-timeout=20000");
 		clients = context.getBean(OwnClients.class);
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(60))
@@ -78,6 +79,7 @@ class ExistingApplicationTests {
 		Map<String, HikariDataSource> pools = context.getBeansOfType(HikariDataSource.class);
 		assertThat(pools.values()).extracting(HikariDataSource::getPoolName).containsExactlyInAnyOrder("shop", "gossip");
 		assertThat(pools.get("gossipDataSource").isRunning()).isTrue();
+		assertThat(pools.get("gossipDataSource").isAutoCommit()).as("in PostgreSQL, a rollback would undo the schema").isTrue();
 		assertThat(context.getBean(JdbcTemplate.class)
 			.queryForList("SELECT table_schema FROM information_schema.tables WHERE table_name = 'GOSSIP_SEEDS'", String.class))
 			.containsExactly("SHOP");
