@@ -159,10 +159,15 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 
 		private final String name;
 
+		/** Any other scope may have several managers at a time, as for tenants. */
+		private final boolean isInRefreshScope;
+
 		private volatile CacheManager manager;
 
 		private Sharing(String name, CacheManager manager) {
 			this.name = name;
+			this.isInRefreshScope = ScopedProxyUtils.isScopedTarget(name)
+					&& "refresh".equals(definitionOf(name).getScope());
 			this.manager = manager;
 		}
 
@@ -191,7 +196,7 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 			targets.add(cache);
 			SharedCache shared = this.shared.get(cacheName);
 			if (shared == null || !shared.target().equals(cache)) {
-				shared = new SharedCache(targets, !ScopedProxyUtils.isScopedTarget(this.name) ? () -> cache : () -> {
+				shared = new SharedCache(targets, !this.isInRefreshScope ? () -> cache : () -> {
 					// After a refresh, this creates and decorates the next manager.
 					CacheDecorator.this.beans.getBean(this.name);
 					return targets.add(Objects.requireNonNullElse(this.manager.getCache(cacheName), cache));

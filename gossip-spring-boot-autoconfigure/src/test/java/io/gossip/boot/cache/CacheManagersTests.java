@@ -34,8 +34,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.aot.BeanInstanceSupplier;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.WebApplicationType;
@@ -70,6 +73,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.samples.Clinic;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -265,6 +271,26 @@ class CacheManagersTests {
 		Tenants.cacheOf("first", this.one).evict("tea");
 		this.applications.run(1);
 		assertThat(first.get("tea")).isNull();
+	}
+
+	@Test
+	void managersInAScopeForEachTenantKeepTheirValuesApartAndAreInvalidated() {
+		start(ScopedTenants.class);
+		TenantScope scope = this.two.getBean(TenantScope.class);
+		Prices prices = this.two.getBean(Prices.class);
+		scope.tenant = "a";
+		Cache held = cache(this.two, "cacheManager");
+		assertThat(prices.get("tea", 1)).isOne();
+		scope.tenant = "b";
+		assertThat(prices.get("tea", 2)).isEqualTo(2);
+		assertThat(held.get("tea", Integer.class)).isOne();
+		scope.tenant = "a";
+		assertThat(prices.get("tea", 3)).as("the value of the first load").isOne();
+		this.one.getBean(Prices.class).replace("tea", 4);
+		this.applications.run(1);
+		assertThat(prices.get("tea", 4)).isEqualTo(4);
+		scope.tenant = "b";
+		assertThat(prices.get("tea", 5)).isEqualTo(5);
 	}
 
 	@Test
@@ -654,6 +680,34 @@ class CacheManagersTests {
 				}
 
 			};
+		}
+
+	}
+
+	@EnableCaching
+	@Import({ Prices.class, TenantScope.class })
+	static class ScopedTenants {
+
+		@Bean
+		@Scope(scopeName = "tenant", proxyMode = ScopedProxyMode.TARGET_CLASS)
+		CaffeineCacheManager cacheManager() {
+			return new CaffeineCacheManager();
+		}
+
+	}
+
+	static class TenantScope extends SimpleThreadScope implements BeanFactoryPostProcessor {
+
+		private String tenant = "none";
+
+		@Override
+		public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+			beans.registerScope("tenant", this);
+		}
+
+		@Override
+		public Object get(String name, ObjectFactory<?> factory) {
+			return super.get(this.tenant + ":" + name, factory);
 		}
 
 	}
