@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * their results obsolete. Any thread may call the methods, which never block for long.
  *
  * <p>
+ * An obsolete load removes its key only if it may have stored a value itself. Otherwise
+ * it would remove a newer value and cause more loads, so that an overload could not end.
+ *
+ * <p>
  * The application may change a key while it loads the value, for example by sorting a
  * list. A load is therefore kept under the hash code that its key had at the beginning.
  */
@@ -28,6 +32,8 @@ final class Loads {
 	/** A prime, so that all bits of a hash code count. */
 	private static final int STRIPES = 4093;
 
+	private static final ThreadLocal<Object> THREAD = ThreadLocal.withInitial(Object::new);
+
 	private final Map<Id, Load> loads = new LinkedHashMap<>();
 
 	private final Map<Integer, Set<Load>> loadsByHash = new HashMap<>();
@@ -35,9 +41,17 @@ final class Loads {
 	/** The version at the last invalidation of any key with a certain hash. */
 	private final long[] stripes = new long[STRIPES];
 
+	/** Has at most one entry for each read that was under way at the last clear. */
+	private final Set<Removal> removalsSinceClear = new HashSet<>();
+
 	private volatile long version;
 
 	private volatile long clearedVersion;
+
+	/** Returns an object that stands for this thread, but does not keep it in memory. */
+	static Object currentThread() {
+		return THREAD.get();
+	}
 
 	/** Returns a number that grows with each invalidation. */
 	long version() {
@@ -60,6 +74,24 @@ final class Loads {
 		return load;
 	}
 
+	/**
+	 * Like {@link #begin}, for a load whose puts {@link #recordPut} cannot follow,
+	 * because it changes threads or the cache stores its value.
+	 */
+	synchronized Load beginAsStored(Object loader, Object key) {
+		Load load = begin(loader, key);
+		recordPut(key);
+		return load;
+	}
+
+	/** Records that this thread puts a key, perhaps with data from one of its loads. */
+	synchronized void recordPut(Object key) {
+		Object thread = currentThread();
+		for (Load load : this.loadsByHash.getOrDefault(key.hashCode(), Set.of())) {
+			load.mayHaveStored |= load.thread.equals(thread);
+		}
+	}
+
 	synchronized @Nullable Load find(Object loader, Object key) {
 		return this.loads.get(new Id(loader, key, key.hashCode()));
 	}
@@ -72,15 +104,16 @@ final class Loads {
 		}
 	}
 
-	/** Ends a load whose value must not be stored. */
-	synchronized void abandon(Load load) {
+	/** Stops following a load, which will therefore miss invalidations and puts. */
+	private void abandon(Load load) {
 		load.isObsolete = true;
+		load.mayHaveStored = true;
 		end(load);
 	}
 
 	/**
 	 * Ends a load.
-	 * @return whether its value may stay in the cache
+	 * @return whether what the cache now has for its key may stay
 	 */
 	synchronized boolean end(Load load) {
 		this.loads.remove(load.id, load);
@@ -88,7 +121,7 @@ final class Loads {
 			ofHash.remove(load);
 			return ofHash.isEmpty() ? null : ofHash;
 		});
-		return !load.isObsolete;
+		return !(load.isObsolete && load.mayHaveStored);
 	}
 
 	/**
@@ -100,6 +133,7 @@ final class Loads {
 		long next = this.version + 1;
 		if (key == null) {
 			this.loads.values().forEach((load) -> load.isObsolete = true);
+			this.removalsSinceClear.clear();
 			this.clearedVersion = next;
 		}
 		else {
@@ -119,6 +153,11 @@ final class Loads {
 		return this.clearedVersion > version;
 	}
 
+	/** Returns true only for the first call with these arguments since the last clear. */
+	synchronized boolean claimRemoval(Object nativeCache, Object key) {
+		return this.removalsSinceClear.add(new Removal(nativeCache, key));
+	}
+
 	private static int stripeOf(Object key) {
 		return Math.floorMod(key.hashCode(), STRIPES);
 	}
@@ -132,11 +171,18 @@ final class Loads {
 
 	}
 
+	private record Removal(Object nativeCache, Object key) {
+	}
+
 	static final class Load {
 
 		private final Id id;
 
+		private final Object thread = currentThread();
+
 		private volatile boolean isObsolete;
+
+		private boolean mayHaveStored;
 
 		private Load(Id id) {
 			this.id = id;
@@ -144,6 +190,10 @@ final class Loads {
 
 		boolean isObsolete() {
 			return this.isObsolete;
+		}
+
+		void makeObsolete() {
+			this.isObsolete = true;
 		}
 
 	}

@@ -13,11 +13,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
  * Lets one thread load a missing value while the others wait for it, as
  * {@code @Cacheable(sync = true)} asks for. Caches do that under a lock that evictions
  * need as well, even those of some other keys, so the load runs outside the cache.
+ *
+ * <p>
+ * If an invalidation keeps the result out of the cache, the waiters take it all the same,
+ * because the load was valid when they joined it. Otherwise each load would serve only
+ * one of them. That needs a cache of which we know that equal keys mean the same entry.
  */
 final class SynchronizedLoads {
 
@@ -36,39 +42,48 @@ final class SynchronizedLoads {
 
 	/**
 	 * Implements {@link Cache#get(Object, Callable)}.
+	 * @param nativeCache where the value is kept under exactly this key, or null if that
+	 * is not known
 	 * @param lookup reads the value from the cache
 	 * @param store puts a loaded value into the cache
 	 */
 	@SuppressWarnings("unchecked")
-	<T> @Nullable T get(Object key, Callable<T> loader, Supplier<Cache.@Nullable ValueWrapper> lookup,
-			BiConsumer<Loads.Load, @Nullable Object> store) {
+	<T> @Nullable T get(Object key, @Nullable Object nativeCache, Callable<T> loader,
+			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
+		Cache.ValueWrapper joinedResult = null;
 		while (true) {
 			long completedLoadsBefore = this.completedLoads.get();
 			Cache.ValueWrapper value = lookup.get();
 			if (value != null) {
 				return (T) value.get();
 			}
-			Flight flight = joinOrBegin(key);
+			if (joinedResult != null) {
+				return (T) joinedResult.get();
+			}
+			Flight flight = joinOrBegin(key, nativeCache);
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,
 						(this.completedLoads.get() != completedLoadsBefore) ? lookup : () -> null, store);
 			}
-			// Only the cache knows whether the result is also meant for this thread,
-			// which may work for another tenant.
+			// A load that has been stored notices no more invalidations. And only an
+			// unknown cache itself can tell whether a result is meant for this tenant.
+			boolean mayTakeResult = !flight.hasReturned && nativeCache != null;
 			flight.completed.join();
+			joinedResult = mayTakeResult ? flight.result : null;
 		}
 	}
 
-	private synchronized Flight joinOrBegin(Object key) {
+	@SuppressWarnings("ReferenceEquality")
+	private synchronized Flight joinOrBegin(Object key, @Nullable Object nativeCache) {
 		int hash = key.hashCode();
 		List<Flight> ofHash = this.flights.computeIfAbsent(hash, (absent) -> new ArrayList<>());
 		for (Flight running : ofHash) {
-			if (running.mayBeJoined() && running.key.equals(key)) {
+			if (running.mayBeJoined() && running.nativeCache == nativeCache && running.key.equals(key)) {
 				return running;
 			}
 		}
-		Flight flight = new Flight(key, hash, this.loads.begin(new Object(), key));
+		Flight flight = new Flight(key, hash, nativeCache, this.loads.begin(new Object(), key));
 		ofHash.add(flight);
 		return flight;
 	}
@@ -76,15 +91,15 @@ final class SynchronizedLoads {
 	/**
 	 * Keeps the results of the running loads of a key from outlasting a put, as the lock
 	 * of a plain cache would. A method that puts the key which it is loading changes
-	 * nothing, and must not abandon its own load or its successor.
+	 * nothing, and must not make its own load or its successor obsolete.
 	 */
-	synchronized void abandonOnOtherThreads(Object key) {
+	synchronized void makeObsoleteOnOtherThreads(Object key) {
 		List<Flight> ofKey = this.flights.getOrDefault(key.hashCode(), List.of())
 			.stream()
 			.filter((running) -> running.key.equals(key))
 			.toList();
 		if (ofKey.stream().noneMatch((running) -> running.thread == Thread.currentThread())) {
-			ofKey.forEach((running) -> this.loads.abandon(running.load));
+			ofKey.forEach((running) -> running.load.makeObsolete());
 		}
 	}
 
@@ -103,9 +118,11 @@ final class SynchronizedLoads {
 				return found.get();
 			}
 			Object value = call(key, loader);
+			flight.hasReturned = true;
 			// The load would have missed an invalidation of a key that it has changed.
 			if (key.hashCode() == flight.hash) {
 				store.accept(flight.load, value);
+				flight.result = new SimpleValueWrapper(value);
 			}
 			return value;
 		}
@@ -135,13 +152,21 @@ final class SynchronizedLoads {
 
 		private final int hash;
 
+		private final @Nullable Object nativeCache;
+
 		private final Loads.Load load;
 
 		private final CompletableFuture<Void> completed = new CompletableFuture<>();
 
-		private Flight(Object key, int hash, Loads.Load load) {
+		private volatile boolean hasReturned;
+
+		/** What the loader has returned, and never a value from the cache. */
+		private volatile Cache.@Nullable ValueWrapper result;
+
+		private Flight(Object key, int hash, @Nullable Object nativeCache, Loads.Load load) {
 			this.key = key;
 			this.hash = hash;
+			this.nativeCache = nativeCache;
 			this.load = load;
 		}
 

@@ -1,0 +1,35 @@
+package io.gossip.boot.cache;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/** Recognizes what is behind a cache, by class names because Caffeine may be absent. */
+final class NativeCaches {
+
+	private static final String DECORATOR = "org.springframework.cache.transaction.TransactionAwareCacheDecorator";
+
+	private static final String CAFFEINE_ADAPTER = "org.springframework.cache.caffeine.CaffeineCache";
+
+	private static final String CAFFEINE_PACKAGE = "com.github.benmanes.caffeine.cache";
+
+	private NativeCaches() {
+	}
+
+	/** Returns whether a cache has a {@code CacheLoader}. */
+	static boolean isLoading(Cache cache) {
+		return cache.getNativeCache().getClass().getName().contains("LoadingCache");
+	}
+
+	/**
+	 * Returns the Caffeine cache that receives the keys of a cache unchanged, or null.
+	 * The classes must match exactly, because any wrapper or subclass may add a tenant.
+	 */
+	static @Nullable Object plainCaffeine(Cache cache) {
+		Cache actual = cache.getClass().getName().equals(DECORATOR) ? AfterCompletion.unwrap(cache) : cache;
+		boolean isPlain = actual.getClass().getName().equals(CAFFEINE_ADAPTER)
+				&& actual.getNativeCache().getClass().getPackageName().equals(CAFFEINE_PACKAGE);
+		return isPlain ? actual.getNativeCache() : null;
+	}
+
+}
