@@ -80,7 +80,7 @@ final class Loads {
 	 */
 	synchronized Load beginAsStored(Object loader, Object key) {
 		Load load = begin(loader, key);
-		recordPut(key);
+		load.mayHaveStored = true;
 		return load;
 	}
 
@@ -121,6 +121,8 @@ final class Loads {
 			ofHash.remove(load);
 			return ofHash.isEmpty() ? null : ofHash;
 		});
+		// A load that has changed threads, as a coroutine does, has hidden its puts.
+		load.mayHaveStored |= !load.thread.equals(currentThread());
 		return !(load.isObsolete && load.mayHaveStored);
 	}
 

@@ -20,6 +20,8 @@ import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -153,6 +155,26 @@ class ObsoleteLoadsIT {
 		});
 		assertThat(result).isCompletedWithValue(1);
 		assertThat(this.cache.get("tea")).isNull();
+	}
+
+	/** Spring looks up the value of a Kotlin coroutine as if it were synchronous. */
+	@Test
+	void aLoadThatEndsOnAnotherThreadDoesNotUndoAnEvictionDuringItsPut() {
+		CacheTargets targets = this.context.getBean(SharedCaches.class).find("prices").connect();
+		Cache target = new ConcurrentMapCache("prices") {
+
+			@Override
+			public void put(Object key, Object value) {
+				targets.loads.invalidate(key);
+				super.put(key, value);
+			}
+
+		};
+		Cache invocation = new SharedCache(targets, () -> target)
+			.forInvocation(new CacheableOperation.Builder().build(), (action) -> false);
+		invocation.get("tea");
+		Caller.onAnotherThread(() -> invocation.put("tea", 1));
+		assertThat(target.get("tea")).isNull();
 	}
 
 	@Test
