@@ -3,8 +3,8 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
-import java.util.stream.LongStream;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
@@ -102,38 +102,13 @@ class ReplacedHostsTests {
 		assertThat(world.isConverged()).isTrue();
 	}
 
-	/** Its own probes would take half a minute on average, and up to several minutes. */
-	@Test
-	void anInstanceThatStartedDuringAnOutageSoonLearnsThatTheOldMembersOfTheZoneHaveFailed() {
-		double seconds = LongStream.rangeClosed(1, 10)
-			.mapToDouble((seed) -> timeForWhichALateInstanceTrustsTheLostMembers(seed).toMillis() / 1000.0)
-			.average()
-			.orElseThrow();
-		System.out.printf("The lost members counted as alive for %.1f s on average%n", seconds);
-		assertThat(seconds).isLessThan(15);
-	}
-
-	private static Duration timeForWhichALateInstanceTrustsTheLostMembers(long seed) {
-		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(15).zones(3).seedNodes(2).seed(seed));
-		List<Node> lost = world.zone(LOST);
-		world.failZone(LOST);
-		world.run(Duration.ofMinutes(5));
-		Node late = world.addNode();
-		late.start();
-		world.run(Duration.ofMinutes(3));
-		assertThat(lost).allMatch((node) -> late.stateOf(node).isLive() && !world.node(0).stateOf(node).isLive());
-		startInLostZone(world, 1);
-		assertThat(world.runUntil((all) -> late.view().unreachableZones().isEmpty(), MINUTE)).isTrue();
-		Duration start = world.now();
-		world.runUntil((all) -> lost.stream().noneMatch((node) -> late.stateOf(node) == MemberState.ALIVE),
-				Duration.ofMinutes(5));
-		return world.now().minus(start);
-	}
-
-	/** A firewall rule or a broken route may affect only the old hosts. */
+	/**
+	 * A firewall rule or a broken route may affect only the old hosts. If they were
+	 * reported as failed, their refutations would revive them where they are unreachable.
+	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
-	void aNewcomerMakesNobodyDoubtTheOldMembersThatOnlySomeZonesCannotReach(int cutZones) {
+	void aNewcomerNeitherRevivesNorFailsTheOldMembersThatOnlySomeZonesCannotReach(int cutZones) {
 		SimulatedCluster world = threeZones(45, 3, 1);
 		List<Node> old = world.zone(LOST);
 		BiPredicate<Node, Node> isCut = (from, to) -> from.zoneIndex() < cutZones && old.contains(to);
@@ -142,8 +117,13 @@ class ReplacedHostsTests {
 		assertThat(old).allMatch((node) -> world.node(0).stateOf(node) == MemberState.FAILED);
 		long failures = count(world, MemberEvent.Failed.class, old);
 		long suspicions = count(world, MemberEvent.Suspected.class, old);
-		startInLostZone(world, 1);
+		world.zone(1).get(0).replaceMetadata(Map.of("version", "2"));
+		Node newcomer = startInLostZone(world, 1).get(0);
 		world.run(ZONE_TIMEOUT);
+		for (Node cutOff : world.zone(0).stream().filter(Node::isRunning).toList()) {
+			assertThat(cutOff.stateOf(newcomer)).isEqualTo(MemberState.ALIVE);
+			assertThat(old).extracting(cutOff::stateOf).containsOnly(MemberState.FAILED);
+		}
 		assertThat(count(world, MemberEvent.Failed.class, old)).isEqualTo(failures);
 		assertThat(count(world, MemberEvent.Suspected.class, old)).isEqualTo(suspicions);
 	}

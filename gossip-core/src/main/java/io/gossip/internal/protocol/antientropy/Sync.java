@@ -5,7 +5,6 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
@@ -66,8 +65,6 @@ public final class Sync implements SyncActions {
 
 	private final MembershipTable table;
 
-	private final MemberTimes times;
-
 	private final UnreachableZones zones;
 
 	private final DigestTree digest;
@@ -105,7 +102,6 @@ public final class Sync implements SyncActions {
 	public Sync(NodeContext node, MembershipState membership, ByteBudgets budgets, Outbox outbox, Address own) {
 		this.node = node;
 		this.table = membership.table();
-		this.times = membership.times();
 		this.zones = membership.zones();
 		this.digest = new DigestTree(this.table);
 		this.budgets = budgets;
@@ -218,20 +214,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public boolean mayReport(int slot) {
-		return !this.zones.hasExpired(slot)
-				|| (this.zones.isReachable(slot) && hasPeerMissedOutage(this.table.zone(slot)));
-	}
-
-	/**
-	 * Returns whether the peer is elsewhere and has started or changed since a zone fell
-	 * silent, so that its own timeout may still be running. Any other peer that lists an
-	 * expired member as live can probably reach it.
-	 */
-	private boolean hasPeerMissedOutage(int zone) {
-		int slot = this.table.slotOf(this.peerId);
-		long outageMillis = (this.nowNanos - this.zones.sinceNanos(zone)) / 1_000_000;
-		return slot != MembershipTable.NO_SLOT && this.table.zone(slot) != zone
-				&& this.times.contentAgeMillis(this.nowNanos, slot) < outageMillis;
+		return !this.zones.hasExpired(slot);
 	}
 
 	@Override

@@ -35,8 +35,7 @@ public interface SyncActions {
 	/**
 	 * Returns whether the peer may be told that a member has failed or left. This is
 	 * false if this node marked the member as failed only because its zone was
-	 * unreachable for too long, unless the zone is back and the peer has missed that
-	 * outage.
+	 * unreachable for too long.
 	 */
 	boolean mayReport(int slot);
 

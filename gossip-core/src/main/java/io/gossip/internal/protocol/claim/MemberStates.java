@@ -238,9 +238,9 @@ public final class MemberStates {
 
 	/**
 	 * Marks a member as failed if its tolerated pause is over, because a whole group of
-	 * members is silent, for example a zone. This node does not gossip this, because the
-	 * members may be alive behind a partition. When it hears the member again, it marks
-	 * the member as alive, without waiting for a refutation.
+	 * members is silent, for example a zone. This node tells nobody, because the members
+	 * may be alive behind a partition. When it hears the member again, it marks the
+	 * member as alive, without waiting for a refutation.
 	 * @param silentSinceNanos since when the member has left all pings unanswered
 	 * @return whether the member is failed now
 	 */

@@ -10,8 +10,8 @@ import io.gossip.Zone;
 /**
  * Records which zones are unreachable, and which failures this node has only
  * <em>deduced</em>. If many members are silent at once, for example a whole zone, this
- * node marks them as failed without proof. It does not gossip such failures, because the
- * network may be the cause.
+ * node marks them as failed without proof. It does not tell other members of such
+ * failures, because the network may be the cause.
  */
 public final class UnreachableZones {
 

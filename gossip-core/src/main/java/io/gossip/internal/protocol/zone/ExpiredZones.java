@@ -16,11 +16,10 @@ import io.gossip.internal.protocol.send.PeerExchange;
 
 /**
  * Marks the members of a zone as failed when the zone has been unreachable for too long.
- * Each node does this by itself and tells no other node while the zone is unreachable,
- * because the members may be alive behind a partition. When one of them is heard and the
- * zone is reachable again, each node marks them all as alive, so they need not refute
- * anything. A new member in the zone says nothing about them, because it may have
- * replaced them.
+ * Each node does this by itself and tells no other node, because the members may be alive
+ * behind a partition. When one of them is heard and the zone is reachable again, each
+ * node marks them all as alive, so they need not refute anything. A new member in the
+ * zone says nothing about them, because it may have replaced them.
  */
 public final class ExpiredZones {
 
