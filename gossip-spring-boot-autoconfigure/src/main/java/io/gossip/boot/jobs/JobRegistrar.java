@@ -181,8 +181,8 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 			}
 			String other = this.sources.put(name, source);
 			if (other != null) {
-				throw new IllegalArgumentException(
-						"Its name '" + name + "' is also that of " + other + ". Give each job its own name");
+				throw new IllegalArgumentException("Its name '" + name + "' is also that of " + other
+						+ ". Give each job its own name. Beans of one class need a subclass each, or ClusterJobs");
 			}
 			ClusterJobs jobs = this.node.getObject().cluster().jobs();
 			this.declarations.add(schedule.declare(jobs, name, invoker(beanName, bean, method)));

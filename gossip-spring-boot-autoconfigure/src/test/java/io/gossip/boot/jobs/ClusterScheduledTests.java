@@ -40,6 +40,7 @@ import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
@@ -256,6 +257,41 @@ class ClusterScheduledTests {
 		assertThatExceptionOfType(BeanInitializationException.class).isThrownBy(() -> start(application, property))
 			.withMessageStartingWith("Invalid @ClusterScheduled method ")
 			.withMessageContaining(message);
+	}
+
+	@Test
+	void twoBeansOfOneClassAreToldHowTheirJobsCanGetDifferentNames() {
+		assertThat(jobsOf(start(TwoSubclasses.class))).extracting("name")
+			.containsExactlyInAnyOrder("North.send", "South.send");
+		assertThatExceptionOfType(BeanInitializationException.class).isThrownBy(() -> start(TwoReports.class))
+			.withMessageContainingAll("'Reports.send' is also that of", "a subclass each, or ClusterJobs");
+	}
+
+	static class TwoReports {
+
+		@Bean
+		Reports north() {
+			return new Reports();
+		}
+
+		@Bean
+		Reports south() {
+			return new Reports();
+		}
+
+	}
+
+	@Import({ North.class, South.class })
+	static class TwoSubclasses {
+
+	}
+
+	static class North extends Reports {
+
+	}
+
+	static class South extends Reports {
+
 	}
 
 	static class Reports {
