@@ -45,7 +45,8 @@ class ExistingApplicationTests {
 					"--spring.datasource.url=jdbc:h2:mem:existing;INIT=CREATE SCHEMA IF NOT EXISTS SHOP",
 					"--spring.datasource.hikari.schema=SHOP", "--spring.datasource.hikari.pool-name=shop",
 					"--spring.datasource.hikari.auto-commit=false", "--spring.datasource.hikari.minimum-idle=5",
-					"--spring.datasource.hikari.connection-timeout=20000");
+					"--spring.datasource.hikari.connection-timeout=20000",
+					"--spring.datasource.hikari.register-mbeans=true", "--spring.jmx.enabled=true");
 		clients = context.getBean(OwnClients.class);
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(60))
@@ -83,6 +84,14 @@ class ExistingApplicationTests {
 		assertThat(context.getBean(JdbcTemplate.class)
 			.queryForList("SELECT table_schema FROM information_schema.tables WHERE table_name = 'GOSSIP_SEEDS'", String.class))
 			.containsExactly("SHOP");
+	}
+
+	/** Spring exports the pool too, and fails the start if Hikari has been faster. */
+	@Test
+	void onlyTheApplicationsPoolRegistersItselfWithJmx() {
+		assertThat(context.getBeansOfType(HikariDataSource.class).values()).filteredOn(HikariDataSource::isRegisterMbeans)
+			.extracting(HikariDataSource::getPoolName)
+			.containsExactly("shop");
 	}
 
 	/** Hikari sets this when a pool starts, so the pool that starts last decides. */
