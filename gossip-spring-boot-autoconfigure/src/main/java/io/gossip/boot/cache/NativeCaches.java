@@ -1,7 +1,5 @@
 package io.gossip.boot.cache;
 
-import org.jspecify.annotations.Nullable;
-
 import org.springframework.cache.Cache;
 
 /** Recognizes what is behind a cache, by class names because Caffeine may be absent. */
@@ -22,14 +20,13 @@ final class NativeCaches {
 	}
 
 	/**
-	 * Returns the Caffeine cache that receives the keys of a cache unchanged, or null.
-	 * The classes must match exactly, because any wrapper or subclass may add a tenant.
+	 * Returns whether a cache passes its keys to Caffeine unchanged. The classes must
+	 * match exactly, because any wrapper or subclass may add a tenant.
 	 */
-	static @Nullable Object plainCaffeine(Cache cache) {
+	static boolean isPlainCaffeine(Cache cache) {
 		Cache actual = cache.getClass().getName().equals(DECORATOR) ? AfterCompletion.unwrap(cache) : cache;
-		boolean isPlain = actual.getClass().getName().equals(CAFFEINE_ADAPTER)
+		return actual.getClass().getName().equals(CAFFEINE_ADAPTER)
 				&& actual.getNativeCache().getClass().getPackageName().equals(CAFFEINE_PACKAGE);
-		return isPlain ? actual.getNativeCache() : null;
 	}
 
 }

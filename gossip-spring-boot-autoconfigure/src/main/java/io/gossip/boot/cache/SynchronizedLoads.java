@@ -23,7 +23,8 @@ import org.springframework.cache.support.SimpleValueWrapper;
  * <p>
  * If an invalidation keeps the result out of the cache, the waiters take it all the same,
  * because the load was valid when they joined it. Otherwise each load would serve only
- * one of them. That needs a cache of which we know that equal keys mean the same entry.
+ * one of them. That needs a plain Caffeine cache on both sides, because any other may
+ * keep the keys of several tenants apart.
  */
 final class SynchronizedLoads {
 
@@ -42,14 +43,13 @@ final class SynchronizedLoads {
 
 	/**
 	 * Implements {@link Cache#get(Object, Callable)}.
-	 * @param nativeCache where the value is kept under exactly this key, or null if that
-	 * is not known
+	 * @param cache the manager's own cache, which decides whose loads can be joined
 	 * @param lookup reads the value from the cache
 	 * @param store puts a loaded value into the cache
 	 */
 	@SuppressWarnings("unchecked")
-	<T> @Nullable T get(Object key, @Nullable Object nativeCache, Callable<T> loader,
-			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
+	<T> @Nullable T get(Object key, Cache cache, Callable<T> loader, Supplier<Cache.@Nullable ValueWrapper> lookup,
+			BiConsumer<Loads.Load, @Nullable Object> store) {
 		Cache.ValueWrapper joinedResult = null;
 		while (true) {
 			long completedLoadsBefore = this.completedLoads.get();
@@ -60,22 +60,22 @@ final class SynchronizedLoads {
 			if (joinedResult != null) {
 				return (T) joinedResult.get();
 			}
-			Flight flight = joinOrBegin(key, nativeCache);
+			boolean isPlain = NativeCaches.isPlainCaffeine(cache);
+			Flight flight = joinOrBegin(key, cache.getNativeCache(), isPlain);
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,
 						(this.completedLoads.get() != completedLoadsBefore) ? lookup : () -> null, store);
 			}
-			// A load that has been stored notices no more invalidations. And only an
-			// unknown cache itself can tell whether a result is meant for this tenant.
-			boolean mayTakeResult = !flight.hasReturned && nativeCache != null;
+			// A load that has been stored notices no more invalidations.
+			boolean mayTakeResult = isPlain && flight.isPlain && !flight.hasReturned;
 			flight.completed.join();
 			joinedResult = mayTakeResult ? flight.result : null;
 		}
 	}
 
 	@SuppressWarnings("ReferenceEquality")
-	private synchronized Flight joinOrBegin(Object key, @Nullable Object nativeCache) {
+	private synchronized Flight joinOrBegin(Object key, Object nativeCache, boolean isPlain) {
 		int hash = key.hashCode();
 		List<Flight> ofHash = this.flights.computeIfAbsent(hash, (absent) -> new ArrayList<>());
 		for (Flight running : ofHash) {
@@ -83,7 +83,7 @@ final class SynchronizedLoads {
 				return running;
 			}
 		}
-		Flight flight = new Flight(key, hash, nativeCache, this.loads.begin(new Object(), key));
+		Flight flight = new Flight(key, hash, nativeCache, isPlain, this.loads.begin(new Object(), key));
 		ofHash.add(flight);
 		return flight;
 	}
@@ -152,7 +152,9 @@ final class SynchronizedLoads {
 
 		private final int hash;
 
-		private final @Nullable Object nativeCache;
+		private final Object nativeCache;
+
+		private final boolean isPlain;
 
 		private final Loads.Load load;
 
@@ -163,10 +165,11 @@ final class SynchronizedLoads {
 		/** What the loader has returned, and never a value from the cache. */
 		private volatile Cache.@Nullable ValueWrapper result;
 
-		private Flight(Object key, int hash, @Nullable Object nativeCache, Loads.Load load) {
+		private Flight(Object key, int hash, Object nativeCache, boolean isPlain, Loads.Load load) {
 			this.key = key;
 			this.hash = hash;
 			this.nativeCache = nativeCache;
+			this.isPlain = isPlain;
 			this.load = load;
 		}
 

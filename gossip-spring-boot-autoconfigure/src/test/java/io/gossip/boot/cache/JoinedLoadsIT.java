@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.support.SimpleValueWrapper;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
@@ -111,11 +113,13 @@ class JoinedLoadsIT {
 		assertThat(waiter.finish()).isEqualTo(2);
 	}
 
-	@Test
-	void tenantsWithCachesOfTheirOwnDoNotWaitForEachOther() {
-		Cache other = this.manager.apply(new CaffeineCache("prices", Caffeine.newBuilder().build()));
-		Caller loader = loader(this.prices, "tea", () -> 1);
-		assertThat(reader(other, "tea", 2).finish()).isEqualTo(2);
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void tenantsWithCachesOfTheirOwnDoNotWaitForEachOther(boolean isCaffeine) {
+		Supplier<Cache> newTenant = () -> this.manager.apply(isCaffeine
+				? new CaffeineCache("prices", Caffeine.newBuilder().build()) : new ConcurrentMapCache("prices"));
+		Caller loader = loader(newTenant.get(), "tea", () -> 1);
+		assertThat(reader(newTenant.get(), "tea", 2).finish()).isEqualTo(2);
 		assertThat(loader.finish()).isEqualTo(1);
 	}
 
@@ -164,7 +168,7 @@ class JoinedLoadsIT {
 	void aThreadThatJoinsALoadAfterItWasStoredAndEvictedLoadsAgain() {
 		Loads loads = new Loads();
 		SynchronizedLoads cache = new SynchronizedLoads(loads);
-		Caller loader = Caller.paused((pause) -> cache.get("tea", this.caffeine, () -> 1, () -> null, (load, value) -> {
+		Caller loader = Caller.paused((pause) -> cache.get("tea", this.plain, () -> 1, () -> null, (load, value) -> {
 			loads.end(load);
 			pause.run();
 		}));
@@ -179,7 +183,7 @@ class JoinedLoadsIT {
 	void aWaiterDoesNotTakeAValueThatTheLoadingThreadHasFoundInTheCache() {
 		SynchronizedLoads cache = new SynchronizedLoads(new Loads());
 		AtomicInteger lookups = new AtomicInteger();
-		Caller finder = Caller.paused((pause) -> cache.get("tea", this.caffeine, () -> -1, () -> {
+		Caller finder = Caller.paused((pause) -> cache.get("tea", this.plain, () -> -1, () -> {
 			if (lookups.incrementAndGet() == 1) {
 				// A load that ends now makes this thread look again.
 				getFromEmpty(cache, 1);
@@ -195,7 +199,7 @@ class JoinedLoadsIT {
 	}
 
 	private Object getFromEmpty(SynchronizedLoads cache, int loaded) {
-		return cache.get("tea", this.caffeine, () -> loaded, () -> null, (load, value) -> {
+		return cache.get("tea", this.plain, () -> loaded, () -> null, (load, value) -> {
 		});
 	}
 
