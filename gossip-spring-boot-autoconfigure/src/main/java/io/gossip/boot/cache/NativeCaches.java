@@ -11,7 +11,19 @@ final class NativeCaches {
 
 	private static final String CAFFEINE_PACKAGE = "com.github.benmanes.caffeine.cache";
 
+	private static final Object UNKNOWN = new Object();
+
 	private NativeCaches() {
+	}
+
+	/**
+	 * Returns an object that is the same for caches that may have the same entries. That
+	 * is the native cache, unless a wrapper returns itself or a new object in its place.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	static Object identityOf(Cache cache) {
+		Object nativeCache = cache.getNativeCache();
+		return (nativeCache instanceof Cache || nativeCache != cache.getNativeCache()) ? UNKNOWN : nativeCache;
 	}
 
 	/** Returns whether a cache has a {@code CacheLoader}. */

@@ -61,7 +61,7 @@ final class SynchronizedLoads {
 				return (T) joinedResult.get();
 			}
 			boolean isPlain = NativeCaches.isPlainCaffeine(cache);
-			Flight flight = joinOrBegin(key, cache.getNativeCache(), isPlain);
+			Flight flight = joinOrBegin(key, NativeCaches.identityOf(cache), isPlain);
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,

@@ -164,6 +164,25 @@ class JoinedLoadsIT {
 		assertThat(this.loads).hasValue(1);
 	}
 
+	/** The manager creates a wrapper for each call, as the transaction-aware one does. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void loadsAreSynchronizedAlthoughAWrapperHidesItsNativeCache(boolean returnsItself) {
+		Supplier<Cache> newWrapper = () -> this.manager.apply(new TransactionAwareCacheDecorator(this.plain) {
+
+			@Override
+			public Object getNativeCache() {
+				return returnsItself ? this : List.of(super.getNativeCache());
+			}
+
+		});
+		Caller loader = loader(newWrapper.get(), "tea", () -> 1);
+		Caller waiter = reader(newWrapper.get(), "tea", 2);
+		loader.finish();
+		assertThat(waiter.finish()).isEqualTo(1);
+		assertThat(this.loads).hasValue(1);
+	}
+
 	@Test
 	void aThreadThatJoinsALoadAfterItWasStoredAndEvictedLoadsAgain() {
 		Loads loads = new Loads();
