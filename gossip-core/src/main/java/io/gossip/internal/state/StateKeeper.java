@@ -92,10 +92,9 @@ public final class StateKeeper {
 					: new Versions(kept.incarnation() + SKIP, kept.contentVersion() + SKIP);
 		}
 		catch (IOException ex) {
-			this.warnings.raise(Warning.STATE_UNUSABLE, "versions", "This node cannot use its state file "
-					+ this.file.path() + ": " + ex.getMessage()
-					+ ". It replaces the file and learns its version numbers from the other members."
-					+ " If this happens again, check whether another process writes to gossip.node.state-directory.");
+			this.warnings.raise(Warning.STATE_UNUSABLE, "versions",
+					"This node cannot use its state file " + this.file.path() + ": " + ex.getMessage()
+							+ ". It begins a new file and learns its version numbers from the other members.");
 			return Versions.NONE;
 		}
 	}

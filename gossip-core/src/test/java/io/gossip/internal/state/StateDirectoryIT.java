@@ -160,7 +160,7 @@ class StateDirectoryIT {
 			.contains("WARN")
 			.contains(file.path().toString())
 			.contains("its checksum is wrong")
-			.contains("replaces the file");
+			.contains("renamed to " + file.path().getFileName() + ".damaged");
 		assertThat(incarnationOf(node)).isOne();
 		eventually("the file is replaced", () -> readOf("n").equals(new Versions(1, 1)));
 	}

@@ -67,14 +67,36 @@ class ChecksummedFileTests {
 	}
 
 	@Test
-	void aDamagedFileIsSetAsideInPlaceOfTheLastOne() throws IOException {
+	void aDamagedFileIsSetAsideNextToEarlierOnes() throws IOException {
 		ChecksummedFile file = file("file");
-		for (String content : List.of("first", "second")) {
-			Files.writeString(file.path(), content);
-			assertThatIOException().isThrownBy(() -> read(file)).withMessageContaining("file.damaged");
-			assertThat(this.directory.resolve("file.damaged")).hasContent(content);
+		List<String> copies = List.of("file.damaged", "file.damaged-2", "file.damaged-3");
+		for (String copy : copies) {
+			Files.writeString(file.path(), "content of " + copy);
+			assertThatIOException().isThrownBy(() -> read(file)).withMessageEndingWith("renamed to " + copy);
 			assertThat(read(file)).isEqualTo("absent");
 		}
+		copies.forEach((copy) -> assertThat(this.directory.resolve(copy)).hasContent("content of " + copy));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1000 })
+	void aFileOfANewerFormatIsCalledThatWhateverItsSizeAndChecksum(int size) throws IOException {
+		String content = "gossip cluster values 2\n" + "x".repeat(size);
+		Files.writeString(file("file").path(), content);
+		assertThatIOException().isThrownBy(() -> read(file("file")))
+			.withMessageContaining("a newer version of the library has written it, in format 2");
+		assertThat(this.directory.resolve("file.newer")).hasContent(content);
+	}
+
+	@Test
+	void aFileThatCannotBeSetAsideIsNotReplaced() throws IOException {
+		// The name has room for the suffix of the temporary file, but not for a longer
+		// one.
+		ChecksummedFile file = file("f".repeat(250));
+		Files.writeString(file.path(), "precious");
+		assertThatIOException().isThrownBy(() -> read(file)).withMessageContaining("cannot be set aside");
+		assertThatIOException().isThrownBy(() -> file.write("new\n"));
+		assertThat(file.path()).hasContent("precious");
 	}
 
 	@Test
