@@ -165,7 +165,7 @@ final class UnknownProperties {
 			// Only the failed start, which explains the risk, names this setting.
 			.filter((candidate) -> !candidate.equals(ROOT + "." + Settings.ALLOW_UNENCRYPTED))
 			.min(Comparator.<String>comparingInt((candidate) -> distance.applyAsInt(name, candidate))
-				.thenComparingInt((candidate) -> edits(name, candidate)))
+				.thenComparingInt((candidate) -> EditDistance.between(name, candidate)))
 			.filter((nearest) -> distance.applyAsInt(name, nearest) <= maxDistance);
 	}
 
@@ -174,7 +174,7 @@ final class UnknownProperties {
 	 * count, nor do leading groups that the variable omits, as in {@code GOSSIP_ZONE}.
 	 */
 	private static int typos(String variable, String candidate) {
-		int typos = edits(letters(variable), letters(candidate));
+		int typos = EditDistance.between(letters(variable), letters(candidate));
 		String rest = candidate.substring(candidate.indexOf('.') + 1);
 		return rest.contains(".") ? Math.min(typos, typos(variable, rest)) : typos;
 	}
@@ -195,31 +195,13 @@ final class UnknownProperties {
 	 * superfluous {@code advanced} counts as none.
 	 */
 	private static int distance(String name, String candidate) {
-		int grouped = 1 + edits(lastPart(name), lastPart(candidate));
-		int moved = edits(name.replace(".advanced.", "."), candidate.replace(".advanced.", "."));
-		return Math.min(edits(name, candidate), Math.min(moved, grouped));
+		int grouped = 1 + EditDistance.between(lastPart(name), lastPart(candidate));
+		int moved = EditDistance.between(name.replace(".advanced.", "."), candidate.replace(".advanced.", "."));
+		return Math.min(EditDistance.between(name, candidate), Math.min(moved, grouped));
 	}
 
 	private static String lastPart(String name) {
 		return name.substring(name.lastIndexOf('.') + 1);
-	}
-
-	/** Returns the Levenshtein distance of two texts. */
-	private static int edits(String one, String other) {
-		int[] row = new int[other.length() + 1];
-		for (int j = 0; j <= other.length(); j++) {
-			row[j] = j;
-		}
-		for (int i = 1; i <= one.length(); i++) {
-			int diagonal = row[0];
-			row[0] = i;
-			for (int j = 1; j <= other.length(); j++) {
-				int replaced = diagonal + ((one.charAt(i - 1) == other.charAt(j - 1)) ? 0 : 1);
-				diagonal = row[j];
-				row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-			}
-		}
-		return row[other.length()];
 	}
 
 	/** Of two equally good suggestions the first wins, and the node's matter more. */

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTimeoutException;
@@ -89,6 +90,27 @@ public final class JdbcTable {
 		PreparedStatement statement = connection.prepareStatement(sql);
 		statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
 		return statement;
+	}
+
+	/** Returns the seconds since 1970 by the clock of the database. */
+	public static long now(Connection connection) throws SQLException {
+		boolean isMySql = connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB");
+		try (PreparedStatement statement = statement(connection,
+				isMySql ? "SELECT UNIX_TIMESTAMP()" : "SELECT EXTRACT(EPOCH FROM CURRENT_TIMESTAMP)");
+				ResultSet result = statement.executeQuery()) {
+			result.next();
+			return (long) result.getDouble(1);
+		}
+	}
+
+	/** Runs a statement with a timeout, and returns how many rows it has changed. */
+	public static int update(Connection connection, String sql, Object... arguments) throws SQLException {
+		try (PreparedStatement statement = statement(connection, sql)) {
+			for (int i = 0; i < arguments.length; i++) {
+				statement.setObject(i + 1, arguments[i]);
+			}
+			return statement.executeUpdate();
+		}
 	}
 
 	/**

@@ -47,13 +47,13 @@ final class SeedTable {
 	 */
 	boolean refresh(Address address, int startId) throws SQLException {
 		return this.table.use(this.initializeSchema, (connection) -> {
-			long now = now(connection);
+			long now = JdbcTable.now(connection);
 			String sql = "UPDATE gossip_seeds SET refreshed = ?, start_id = ? WHERE cluster_name = ? AND address = ?";
 			Object[] arguments = { now, startId, this.cluster, address.toString(), startId };
-			if (update(connection, sql + " AND start_id = ?", arguments) > 0) {
+			if (JdbcTable.update(connection, sql + " AND start_id = ?", arguments) > 0) {
 				return false;
 			}
-			boolean wasForeign = update(connection, sql + " AND start_id <> ?", arguments) > 0;
+			boolean wasForeign = JdbcTable.update(connection, sql + " AND start_id <> ?", arguments) > 0;
 			if (!wasForeign) {
 				insert(connection, address, startId, now);
 			}
@@ -63,7 +63,7 @@ final class SeedTable {
 
 	private void insert(Connection connection, Address address, int startId, long now) throws SQLException {
 		try {
-			update(connection,
+			JdbcTable.update(connection,
 					"INSERT INTO gossip_seeds (cluster_name, address, refreshed, start_id) VALUES (?, ?, ?, ?)",
 					this.cluster, address.toString(), now, startId);
 		}
@@ -73,21 +73,21 @@ final class SeedTable {
 				throw ex;
 			}
 		}
-		update(connection, "DELETE FROM gossip_seeds WHERE cluster_name = ? AND refreshed < ?", this.cluster,
+		JdbcTable.update(connection, "DELETE FROM gossip_seeds WHERE cluster_name = ? AND refreshed < ?", this.cluster,
 				now - RETENTION.toSeconds());
 	}
 
 	/** Deletes a row, unless a successor has taken it over. */
 	void delete(Address address, int startId) throws SQLException {
 		this.table.use(this.initializeSchema,
-				(connection) -> update(connection,
+				(connection) -> JdbcTable.update(connection,
 						"DELETE FROM gossip_seeds WHERE cluster_name = ? AND address = ? AND start_id = ?",
 						this.cluster, address.toString(), startId));
 	}
 
 	List<Row> read() throws SQLException {
 		return this.table.use(this.initializeSchema, (connection) -> {
-			long oldest = now(connection) - EXPIRY.toSeconds();
+			long oldest = JdbcTable.now(connection) - EXPIRY.toSeconds();
 			List<Row> rows = new ArrayList<>();
 			try (PreparedStatement statement = JdbcTable.statement(connection,
 					"SELECT address, refreshed FROM gossip_seeds WHERE cluster_name = ? ORDER BY refreshed DESC")) {
@@ -114,25 +114,6 @@ final class SeedTable {
 		}
 		catch (IllegalArgumentException ex) {
 			return Optional.empty();
-		}
-	}
-
-	private static long now(Connection connection) throws SQLException {
-		boolean isMySql = connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB");
-		try (PreparedStatement statement = JdbcTable.statement(connection,
-				isMySql ? "SELECT UNIX_TIMESTAMP()" : "SELECT EXTRACT(EPOCH FROM CURRENT_TIMESTAMP)");
-				ResultSet result = statement.executeQuery()) {
-			result.next();
-			return (long) result.getDouble(1);
-		}
-	}
-
-	private static int update(Connection connection, String sql, Object... arguments) throws SQLException {
-		try (PreparedStatement statement = JdbcTable.statement(connection, sql)) {
-			for (int i = 0; i < arguments.length; i++) {
-				statement.setObject(i + 1, arguments[i]);
-			}
-			return statement.executeUpdate();
 		}
 	}
 

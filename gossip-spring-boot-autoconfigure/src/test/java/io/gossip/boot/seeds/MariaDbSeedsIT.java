@@ -2,10 +2,8 @@ package io.gossip.boot.seeds;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 
-import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -14,23 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class MariaDbSeedsIT extends DatabaseServerContract {
 
-	private static ChildProcess server;
-
-	private static String address;
+	private static MariaDbServer server;
 
 	@BeforeAll
 	static void startServer(@TempDir Path folder) throws IOException, SQLException {
-		address = unusedAddress();
-		// Without grant tables, the server needs no system database.
-		server = ChildProcess
-			.command("mariadbd", "--no-defaults", "--user=" + System.getProperty("user.name"), "--datadir=" + folder,
-					"--socket=" + folder.resolve("socket"), "--bind-address=127.0.0.1",
-					"--port=" + address.substring(address.indexOf(':') + 1), "--skip-grant-tables")
-			.start();
-		server.awaitOutput("ready for connections");
-		// With this option, each connection would wait for the locks of the tests.
-		DriverManager.getConnection("jdbc:mariadb://" + address + "/shop?user=test&createDatabaseIfNotExist=true")
-			.close();
+		server = new MariaDbServer(folder);
 	}
 
 	@AfterAll
@@ -40,7 +26,7 @@ class MariaDbSeedsIT extends DatabaseServerContract {
 
 	@Override
 	String url() {
-		return "jdbc:mariadb://" + address + "/shop?user=test";
+		return server.url();
 	}
 
 	@Override
