@@ -1,7 +1,5 @@
 package io.gossip.boot.autoconfigure;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 
 import io.gossip.MemberEvent;
@@ -11,7 +9,6 @@ import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
 
 /**
@@ -43,19 +40,7 @@ final class LoneReplicaWarning {
 	}
 
 	static boolean appliesTo(GossipNode node, Environment environment) {
-		if (!node.lacksRemoteSeeds() || TestIsolation.isActive(environment)) {
-			return false;
-		}
-		CloudPlatform platform = CloudPlatform.getActive(environment);
-		return (platform != null) ? platform != CloudPlatform.NONE : isMainProcessOfContainer();
-	}
-
-	/** A container alone proves nothing, because people also develop and test in one. */
-	private static boolean isMainProcessOfContainer() {
-		ProcessHandle process = ProcessHandle.current();
-		boolean isContainer = Files.exists(Path.of("/.dockerenv")) || Files.exists(Path.of("/run/.containerenv"));
-		return process.pid() == 1
-				|| (isContainer && process.parent().filter((parent) -> parent.pid() == 1).isPresent());
+		return node.lacksRemoteSeeds() && Deployment.isLikely(environment);
 	}
 
 	/** Begins to watch the node, which may be running already. */
