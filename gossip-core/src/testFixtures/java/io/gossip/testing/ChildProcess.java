@@ -67,12 +67,13 @@ public final class ChildProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Describes a small JVM that starts quickly, with the class path of the test.
+	 * Describes a small JVM that starts quickly, with the class path and the home of the test.
 	 * @param arguments JVM options, the main class and its arguments. Options such as
 	 * {@code -cp} and {@code -Xmx} override the defaults.
 	 */
 	public static Command java(String... arguments) {
 		return jdkTool("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
+			.arguments("-Duser.home=" + TemporaryHome.path())
 			.environment("CLASSPATH", classPath())
 			.arguments(arguments);
 	}
