@@ -3,6 +3,8 @@ package io.gossip;
 import java.time.Instant;
 import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +17,22 @@ public final class ClusterValue {
 
 	private final String writer;
 
+	private final @Nullable String user;
+
 	private final Instant time;
 
 	/** Creates an entry, for example for use in tests. */
 	public ClusterValue(String value, String writer, Instant time) {
+		this(value, writer, null, time);
+	}
+
+	/** Creates an entry that a user has set, for example for use in tests. */
+	@JsonCreator
+	public ClusterValue(@JsonProperty("value") String value, @JsonProperty("writer") String writer,
+			@JsonProperty("user") @Nullable String user, @JsonProperty("time") Instant time) {
 		this.value = value;
 		this.writer = writer;
+		this.user = user;
 		this.time = time;
 	}
 
@@ -30,10 +42,23 @@ public final class ClusterValue {
 		return this.value;
 	}
 
-	/** Returns the name of the member that set it, truncated to 64 bytes. */
+	/**
+	 * Returns the name of the member that set it. Together with that of the user, it is
+	 * truncated to 64 bytes.
+	 */
 	@JsonProperty
 	public String writer() {
 		return this.writer;
+	}
+
+	/**
+	 * Returns the name of the authenticated user who set it through the Actuator
+	 * endpoint, or else null.
+	 */
+	@JsonProperty
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public @Nullable String user() {
+		return this.user;
 	}
 
 	/** Returns when it was set, according to the writer's clock. */
@@ -45,17 +70,18 @@ public final class ClusterValue {
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof ClusterValue that && this.value.equals(that.value) && this.writer.equals(that.writer)
-				&& this.time.equals(that.time);
+				&& Objects.equals(this.user, that.user) && this.time.equals(that.time);
 	}
 
 	@Override
 	public int hashCode() {
-		return Objects.hash(this.value, this.writer, this.time);
+		return Objects.hash(this.value, this.writer, this.user, this.time);
 	}
 
 	@Override
 	public String toString() {
-		return "ClusterValue[value=" + this.value + ", writer=" + this.writer + ", time=" + this.time + "]";
+		return "ClusterValue[value=" + this.value + ", writer=" + this.writer
+				+ ((this.user != null) ? ", user=" + this.user : "") + ", time=" + this.time + "]";
 	}
 
 }

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 
 /**
  * An eventually consistent key-value map, replicated to every member, for example for
- * feature flags. Members that join later or were partitioned catch up. Unless nodes have
- * a {@code node.state-directory}, the values are lost when the last member stops.
+ * feature flags. Members that join later or were partitioned catch up. Each node saves
+ * the values as its setting {@code values.store} says, so that they survive a stop of all
+ * members.
  *
  * <p>
  * Members may briefly see different values. Conflicts are resolved by last-writer-wins: a
@@ -40,16 +41,16 @@ public interface ClusterValues {
 	SortedMap<String, ClusterValue> entries();
 
 	/**
-	 * Sets a value. When this method returns, {@link #get} on this node sees it, and
-	 * replication to the other members has begun.
+	 * Sets a value. When this method returns, {@link #get} on this node sees it, and both
+	 * the save and the replication to the other members have begun.
 	 * @param key 1 to 127 bytes of UTF-8, without control characters or a space at either
 	 * end
 	 * @param value at most 448 bytes of UTF-8 together with the key
 	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
 	 * @throws IllegalStateException if the node has not joined, or has left
-	 * @throws GossipException.LimitReached if all values together would exceed 64 KB, or
-	 * this node exceeds its write rate (by default, a burst of 200 writes and then 20 per
-	 * second)
+	 * @throws GossipException.LimitReached if all values together would exceed 64 KB, of
+	 * which each takes 34 bytes more than its key and value, or this node exceeds its
+	 * write rate (by default, a burst of 200 writes and then 20 per second)
 	 */
 	void put(String key, String value);
 

@@ -38,13 +38,6 @@ final class GossipConfigRules {
 	}
 
 	static void check(GossipConfig config) {
-		if (config.isSet(Settings.STATE_DIRECTORY) && !config.isSet(Settings.NODE_NAME)) {
-			throw new InvalidSettingException(Settings.STATE_DIRECTORY.name(),
-					"'" + config.get(Settings.STATE_DIRECTORY) + "'",
-					"must not be set without node.name, because a node without a name has a new identity in each"
-							+ " process; give each instance its own name that is stable across restarts,"
-							+ " or remove the directory");
-		}
 		checkMetadata(config.get(Settings.METADATA), config.get(AdvancedSettings.MAX_METADATA_SIZE));
 		if (config.get(Settings.PORT) + config.get(Settings.PORT_RANGE) - 1 > 65535) {
 			throw invalid(config, Settings.PORT_RANGE,

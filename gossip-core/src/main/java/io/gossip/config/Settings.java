@@ -59,11 +59,19 @@ public final class Settings {
 	public static final Setting<Map<String, String>> METADATA = add(Setting.map("node.metadata"));
 
 	/**
-	 * Directory in which a named node keeps the cluster values, the last runs of jobs,
-	 * its version numbers and the revocation list across restarts. Without it, the node
-	 * learns them again from the other members and the revocation store.
+	 * Directory in which the node keeps the cluster values across restarts, and which
+	 * instances may share. A named node also keeps the last runs of jobs, its version
+	 * numbers and the revocation list there.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
+
+	/**
+	 * Where the node saves the cluster values: file, in the state directory or else in
+	 * ~/.gossip; jdbc, in the application's database; or memory, nowhere. With Spring
+	 * Boot, the default is jdbc if the seeds come from the database.
+	 */
+	public static final Setting<ValueStorage> VALUES_STORE = add(
+			Setting.of("values.store", ValueStorage.class, ValueStorage.FILE));
 
 	/**
 	 * IP address or name of this host to listen on, and to open connections from. By

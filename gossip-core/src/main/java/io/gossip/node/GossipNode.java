@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.diagnostics.Diagnostics;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.monitor.NodeLog;
@@ -35,11 +37,13 @@ import io.gossip.internal.runtime.RuntimeServices;
 import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.seeds.SeedSource;
+import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.internal.transport.NettyTransport;
 import io.gossip.internal.transport.ProtectedMode;
 import io.gossip.spi.NodeServices;
 import io.gossip.spi.SharedEventLoop;
+import io.gossip.spi.ValueStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +112,16 @@ public final class GossipNode implements AutoCloseable {
 	@Internal
 	public boolean lacksRemoteSeeds() {
 		return this.lacksRemoteSeeds;
+	}
+
+	/**
+	 * Returns whether the home directory is the only place in which this node saves the
+	 * cluster values.
+	 * @hidden
+	 */
+	@Internal
+	public boolean savesValuesInHome() {
+		return this.runtime.savesValuesInHome();
 	}
 
 	/** Returns what the node reports for health checks and metrics. */
@@ -273,6 +287,12 @@ public final class GossipNode implements AutoCloseable {
 
 		private boolean isStandalone;
 
+		private @Nullable ValueStore database;
+
+		private String environment = "";
+
+		private boolean isHomeLasting = true;
+
 		private Builder() {
 		}
 
@@ -348,12 +368,36 @@ public final class GossipNode implements AutoCloseable {
 		}
 
 		/**
-		 * Makes the node a cluster of one that opens no sockets and ignores its seeds,
-		 * its quorum and its state directory. Its default name has no address. Everything
-		 * else, including limits and exceptions, is as in a real cluster.
+		 * Makes the node a cluster of one that opens no sockets, ignores its seeds and
+		 * its quorum, and keeps only the cluster values in its state directory. Its
+		 * default name has no address. Everything else, including limits and exceptions,
+		 * is as in a real cluster.
 		 */
 		public Builder standalone() {
 			this.isStandalone = true;
+			return this;
+		}
+
+		/**
+		 * Sets the store for {@link ValueStorage#JDBC}.
+		 * @hidden
+		 */
+		@Internal
+		public Builder database(ValueStore store) {
+			this.database = Objects.requireNonNull(store, "store");
+			return this;
+		}
+
+		/**
+		 * Describes the circumstances under which values are saved in the home directory.
+		 * @param name tells this environment from others of the same service on one host
+		 * @param isLasting false if the file system is discarded with the process
+		 * @hidden
+		 */
+		@Internal
+		public Builder environment(String name, boolean isLasting) {
+			this.environment = Objects.requireNonNull(name, "name");
+			this.isHomeLasting = isLasting;
 			return this;
 		}
 
@@ -383,6 +427,7 @@ public final class GossipNode implements AutoCloseable {
 		public GossipNode build() {
 			GossipConfig.Builder settings = this.config.toBuilder();
 			this.overrides.forEach((override) -> override.accept(settings));
+			ValueSites valueSites = valueSites(settings.build());
 			if (this.isStandalone) {
 				settings.set(Settings.STATE_DIRECTORY, null).set(Settings.QUORUM, null);
 			}
@@ -392,8 +437,18 @@ public final class GossipNode implements AutoCloseable {
 			Transport transport = this.isStandalone ? new StandaloneTransport() : sockets(scheduler, this.fixedSeeds);
 			boolean lacksRemoteSeeds = !this.isStandalone && this.fixedSeeds != null
 					&& this.fixedSeeds.stream().allMatch(ProtectedMode::isLoopbackSeed);
-			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, scheduler, transport,
-					GossipEngine::new, new Counters()), lacksRemoteSeeds);
+			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, valueSites, scheduler,
+					transport, GossipEngine::new, new Counters()), lacksRemoteSeeds);
+		}
+
+		private ValueSites valueSites(GossipConfig settings) {
+			if (settings.get(Settings.VALUES_STORE) == ValueStorage.JDBC && this.database == null) {
+				throw new InvalidSettingException(Settings.VALUES_STORE.name(), "'jdbc'",
+						"must be file or memory for a node that the Spring Boot starter has not built");
+			}
+			Path home = Path.of(System.getProperty("user.home", ""));
+			return new ValueSites(this.database, settings.find(Settings.STATE_DIRECTORY).orElse(null), home,
+					this.environment, this.isHomeLasting);
 		}
 
 		private static Transport sockets(EventLoopScheduler scheduler, @Nullable List<String> fixedSeeds) {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterValues;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
@@ -97,6 +98,21 @@ public interface NodeServices {
 	Subscription deriveFromValues(Runnable update);
 
 	/**
+	 * Changes a cluster value like {@link ClusterValues#put}, and waits up to two seconds
+	 * for it to be saved.
+	 * @param value the new value, or null to remove it
+	 * @param user who has asked for the change, if that is known
+	 */
+	ValueChange changeValue(String key, @Nullable String value, @Nullable String user);
+
+	/**
+	 * Waits until the node has the cluster's values, or until the join timeout has passed
+	 * since its start. That needs the join and, unless a member that is ready has sent
+	 * them, a read of the database in which they are saved.
+	 */
+	void awaitValues();
+
+	/**
 	 * Sets whether the application's cluster events, changes of values and messages wait
 	 * in their queues. This lets a node join before the application has subscribed, or
 	 * has even created its topics.
@@ -172,6 +188,16 @@ public interface NodeServices {
 	 * @param event what the listener was handling
 	 */
 	void reportFailure(Object event, Throwable failure);
+
+	/**
+	 * The outcome of {@link #changeValue}.
+	 *
+	 * @param previous the value that was replaced, if there was one
+	 * @param unsaved why the change may not survive a stop of all members, or null if it
+	 * will or if this node is not meant to save values
+	 */
+	record ValueChange(@Nullable String previous, @Nullable String unsaved) {
+	}
 
 	/**
 	 * Runs tasks in order, one at a time, on the node's background threads. A task may

@@ -69,12 +69,14 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events", "spi"),
-			layer("internal.values").uses(ABOVE_THE_ENGINE).and("internal.events").with(LOGGING),
+			layer("internal.values").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
 			layer("internal.gauges").uses(WITHOUT_THE_ENGINE).and("internal.protocol.gauges"),
 			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).with(LOGGING),
 			layer("internal.ownership").uses(WITHOUT_THE_ENGINE).and("internal.jobs").with(LOGGING),
 			layer("internal.comparison").uses(ABOVE_THE_ENGINE).and("internal.events", "internal.topics"),
-			layer("internal.state").uses(WITHOUT_THE_ENGINE).and("internal.protocol.values", "internal.jobs"),
+			layer("internal.state").uses(WITHOUT_THE_ENGINE)
+				.and("internal.protocol.values", "internal.jobs", "spi")
+				.with(LOGGING),
 			layer("internal.monitor").uses(WITHOUT_THE_ENGINE)
 				.and("internal.protocol", "internal.protocol.wire", "internal.protocol.send", "internal.crypto",
 						"internal.seeds", "internal.security")

@@ -1,6 +1,5 @@
 package io.gossip.config;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -139,7 +138,6 @@ class GossipConfigTests {
 				new Bad("cluster", "a\u0007", (b) -> b.set(Settings.CLUSTER, "a\u0007")),
 				new Bad("node.name", "''", (b) -> b.set(Settings.NODE_NAME, "")),
 				new Bad("node.name", long129, (b) -> b.set(Settings.NODE_NAME, long129)),
-				new Bad("node.state-directory", "'kept'", (b) -> b.set(Settings.STATE_DIRECTORY, Path.of("kept"))),
 				new Bad("node.zone", "z".repeat(65), (b) -> b.set(Settings.ZONE, "z".repeat(65))),
 				new Bad("node.metadata", "''", (b) -> metadata(b, Map.of("", "v"))),
 				new Bad("node.metadata", "k".repeat(256), (b) -> metadata(b, Map.of("k".repeat(256), "v"))),

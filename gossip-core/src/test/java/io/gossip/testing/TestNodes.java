@@ -23,6 +23,7 @@ import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.internal.seeds.OwnAddresses;
 import io.gossip.internal.transport.BoundPort;
 import io.gossip.node.GossipNode;
@@ -52,6 +53,9 @@ public final class TestNodes implements AutoCloseable {
 			.set(Settings.NODE_NAME, name)
 			.set(Settings.BIND_ADDRESS, "127.0.0.1")
 			.set(Settings.PORT, 0)
+			// The nodes of a test would share one file, and get values without any
+			// gossip.
+			.set(Settings.VALUES_STORE, ValueStorage.MEMORY)
 			.set(AdvancedSettings.JOIN_INITIAL_RETRY_INTERVAL, Duration.ofMillis(50))
 			.set(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, Duration.ofMillis(200))
 			.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT, Duration.ofMillis(200))

@@ -16,6 +16,7 @@ import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Subscription;
+import io.gossip.config.GossipConfig;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
@@ -41,6 +42,8 @@ final class EngineDriver implements Inbound, Effects {
 	private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
 	private static final int MAX_EARLY_FRAMES = 32;
+
+	private final GossipConfig config;
 
 	private final Scheduler scheduler;
 
@@ -76,8 +79,9 @@ final class EngineDriver implements Inbound, Effects {
 
 	private long armedNanos;
 
-	EngineDriver(Scheduler scheduler, Transport.Endpoint endpoint, Counters counters, PublishedState state,
-			Listener listener) {
+	EngineDriver(GossipConfig config, Scheduler scheduler, Transport.Endpoint endpoint, Counters counters,
+			PublishedState state, Listener listener) {
+		this.config = config;
 		this.scheduler = scheduler;
 		this.endpoint = endpoint;
 		this.counters = counters;
@@ -154,7 +158,7 @@ final class EngineDriver implements Inbound, Effects {
 		input((running, nowNanos) -> reason[0] = request.apply(running, nowNanos));
 		DropReason rejection = reason[0];
 		if (rejection != null) {
-			throw SendErrors.rejected(action, rejection, this.state.phase());
+			throw SendErrors.rejected(action, rejection, this.state.phase(), this.config);
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 
@@ -82,10 +83,12 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 	}
 
 	@Override
-	public void putValue(String key, @Nullable String value) {
+	public CompletableFuture<Optional<String>> putValue(String key, @Nullable String value, @Nullable String user) {
 		String action = "change the value '" + key + "'";
-		this.node.running(action).driver.request(action,
-				(engine, nowNanos) -> engine.putValue(nowNanos, this.node.components.scheduler().now(), key, value));
+		NodeRun run = this.node.running(action);
+		run.driver.request(action, (engine, nowNanos) -> engine.putValue(nowNanos,
+				this.node.components.scheduler().now(), key, value, user));
+		return run.savedValues.saveOwnChange();
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import io.gossip.internal.monitor.SuspicionRate;
 import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of a node that outlive a restart. {@link NodeRuntime} creates them once, and
  * each {@link NodeRun} connects them to its engine.
  */
-record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds,
+record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds, ValueSites valueSites,
 		Function<EngineSetup, GossipEngine> engines, Counters counters, Warnings warnings, Callbacks callbacks,
 		NodeCalls calls, NodeMetadata metadata, AtomicReference<Set<String>> revoked, SuspicionRate suspicionRate,
 		ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values, NodeGauges gauges,

@@ -38,6 +38,7 @@ import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.state.StateFile;
+import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -86,6 +87,12 @@ public final class NodeRuntime {
 
 	private volatile NodeId id;
 
+	/** Creates a node that is not started, and that saves no cluster values. */
+	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
+			Function<EngineSetup, GossipEngine> engines, Counters counters) {
+		this(config, seeds, ValueSites.NONE, scheduler, transport, engines, counters);
+	}
+
 	/**
 	 * Creates a node that is not started.
 	 * @param seeds the source of seeds, or null if there are none
@@ -93,8 +100,8 @@ public final class NodeRuntime {
 	 * already running, which the runtime then takes over.
 	 * @param counters the counters, which such an engine is already using
 	 */
-	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
-			Function<EngineSetup, GossipEngine> engines, Counters counters) {
+	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, ValueSites valueSites, Scheduler scheduler,
+			Transport transport, Function<EngineSetup, GossipEngine> engines, Counters counters) {
 		this.config = config;
 		this.scheduler = scheduler;
 		this.transport = transport;
@@ -106,8 +113,8 @@ public final class NodeRuntime {
 		ClusterEvents events = new ClusterEvents(callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
 		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
-		this.components = new NodeComponents(config, scheduler, seeds, engines, counters, warnings, callbacks,
-				this.calls, new NodeMetadata(config), new AtomicReference<>(Set.of()),
+		this.components = new NodeComponents(config, scheduler, seeds, valueSites, engines, counters, warnings,
+				callbacks, this.calls, new NodeMetadata(config), new AtomicReference<>(Set.of()),
 				new SuspicionRate(scheduler::nanoTime), events, topics,
 				new Sentinels(config, scheduler, this.cluster, topics),
 				new NodeValues(scheduler, this.calls, callbacks, adapter),
@@ -245,6 +252,21 @@ public final class NodeRuntime {
 		}
 		this.components.values().awaitDerivations();
 		return awaitJoined(Duration.ZERO);
+	}
+
+	void awaitValues() {
+		NodeRun current = this.run;
+		if (current != null) {
+			this.calls.checkMayBlock();
+			this.scheduler.awaitQuietly(current.savedValues.known(), this.config.get(Settings.JOIN_TIMEOUT)
+				.minusNanos(this.scheduler.nanoTime() - current.startedNanos));
+			this.components.values().awaitDerivations();
+		}
+	}
+
+	/** Returns whether the home directory is the only place for the values. */
+	public boolean savesValuesInHome() {
+		return this.components.valueSites().usesHome(this.config);
 	}
 
 	public void announcePause(Duration pause) {

@@ -13,12 +13,13 @@ import io.gossip.internal.ownership.OwnershipNode;
 import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
 import org.jspecify.annotations.Nullable;
 
-/** Gives ownership and the monitors what they need from one run. */
+/** Gives ownership, the monitors and the saved values what they need from one run. */
 record RunAdapter(NodeComponents node, NodeRun run,
-		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode {
+		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode, SavedValues.Node {
 
 	@Override
 	public NodePhase phase() {
@@ -56,6 +57,17 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	@Override
 	public boolean lacksSnapshot() {
 		return this.run.startup.lacksSnapshot();
+	}
+
+	@Override
+	public boolean hasSnapshot() {
+		return Boolean.TRUE.equals(this.run.driver.read(GossipEngine::hasSnapshot));
+	}
+
+	@Override
+	public void restoreValues(List<byte[]> entries) {
+		this.run.driver
+			.input((engine, nowNanos) -> engine.values().restore(nowNanos, this.node.scheduler().now(), entries));
 	}
 
 	@Override

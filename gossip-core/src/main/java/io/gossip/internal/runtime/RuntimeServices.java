@@ -103,6 +103,16 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public ValueChange changeValue(String key, @Nullable String value, @Nullable String user) {
+		return this.node.values().change(key, value, user);
+	}
+
+	@Override
+	public void awaitValues() {
+		this.runtime.awaitValues();
+	}
+
+	@Override
 	public void setEventsHeld(boolean isHeld) {
 		this.node.events().application().setHeld(isHeld);
 		this.node.values().setHeld(isHeld);

@@ -5,8 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.Setting;
 import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.values.Values;
 import org.jspecify.annotations.Nullable;
 
 /** The exceptions with which a node rejects or loses a message or a write. */
@@ -24,22 +26,26 @@ public final class SendErrors {
 	 * @param action what the caller wanted, such as "publish on topic 'prices'"
 	 * @param phase the phase of the node
 	 */
-	static RuntimeException rejected(String action, DropReason reason, NodePhase phase) {
+	static RuntimeException rejected(String action, DropReason reason, NodePhase phase, GossipConfig config) {
 		String cannot = "Cannot " + action + ": ";
 		return switch (reason) {
 			case NOT_READY -> notJoined(action, phase);
 			case UNKNOWN_MEMBER -> new GossipException(cannot + "the receiver is not a member in this node's view");
 			case SILENT_ADDRESS -> new GossipException(cannot + "the receiver has never answered at its address");
-			case MESSAGE_RATE_LIMIT ->
-				limit(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, cannot + "this node has reached ");
+			case MESSAGE_RATE_LIMIT -> rateLimit(cannot, config);
 			case VALUES_LIMIT -> new GossipException.LimitReached("cluster values", cannot
 					+ "all values together would exceed 64 KB. Remove some, or keep larger content in a database");
 			default -> new GossipException(cannot + reason.label());
 		};
 	}
 
-	private static GossipException limit(Setting<?> setting, String problem) {
-		return new GossipException.LimitReached(setting.name(), problem + setting + ". Slow down, or raise the limit");
+	private static GossipException rateLimit(String cannot, GossipConfig config) {
+		Setting<Integer> setting = AdvancedSettings.MAX_BROADCASTS_PER_SECOND;
+		int rate = config.get(setting);
+		return new GossipException.LimitReached(setting.name(),
+				cannot + "this node has reached " + setting + ", which allows " + rate
+						+ " changes per second after a burst of " + Values.BURST_SECONDS * rate
+						+ ". Slow down, or raise the limit");
 	}
 
 	/** Returns the exception for a request that needs a member of a cluster. */

@@ -17,6 +17,7 @@ import io.gossip.internal.events.RunListener;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
@@ -188,6 +189,7 @@ final class Shutdown implements RunListener {
 		if (this.resources.keeper != null) {
 			this.resources.keeper.awaitClosed();
 		}
+		this.resources.values.awaitClosed();
 	}
 
 	/** Halts on the node thread because of an internal error. */
@@ -233,6 +235,7 @@ final class Shutdown implements RunListener {
 			if (this.resources.keeper != null) {
 				this.resources.keeper.close();
 			}
+			this.resources.values.close();
 			this.released = this.resources.endpoint.close();
 		}
 		this.changePhase.accept(phase);
@@ -264,8 +267,11 @@ final class Shutdown implements RunListener {
 		return Objects.requireNonNullElse(this.workTimeout.get(), WORK_TIMEOUT);
 	}
 
-	/** What a halt closes. There is a keeper only with a state directory. */
-	record Resources(Transport.Endpoint endpoint, ViewExchange exchange, @Nullable StateKeeper keeper) {
+	/**
+	 * What a halt closes. There is a keeper only for a named node with a state directory.
+	 */
+	record Resources(Transport.Endpoint endpoint, ViewExchange exchange, @Nullable StateKeeper keeper,
+			SavedValues values) {
 
 	}
 

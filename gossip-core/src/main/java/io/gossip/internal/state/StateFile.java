@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -63,8 +62,7 @@ public final class StateFile {
 		this.name = name;
 		String base = fileName(cluster, name);
 		this.file = new ChecksummedFile(directory.resolve(base + ".state"), MAX_BYTES);
-		this.values = new Entries(new ChecksummedFile(directory.resolve(base + ".values"), MAX_ENTRIES_BYTES),
-				"gossip cluster values 1", Values::isRestorable);
+		this.values = Entries.ofValues(directory, base);
 		this.jobs = new Entries(new ChecksummedFile(directory.resolve(base + ".jobs"), MAX_ENTRIES_BYTES),
 				"gossip scheduled jobs 1", JobMemory::isRestorable);
 	}
@@ -84,7 +82,9 @@ public final class StateFile {
 
 	/**
 	 * Returns the state file of a node and checks that its directory can be written to.
-	 * @return the file, or null if the node has no state directory
+	 * @return the file, or null if the node has no state directory or no name. The next
+	 * process of an unnamed node is another member, and would repeat a run if it took
+	 * over an outdated record of a job.
 	 * @throws InvalidSettingException if the directory cannot be created or written to
 	 */
 	public static @Nullable StateFile open(GossipConfig node) {
@@ -92,8 +92,13 @@ public final class StateFile {
 		if (directory == null) {
 			return null;
 		}
-		StateFile file = new StateFile(directory.toAbsolutePath(), node.get(Settings.CLUSTER),
-				node.get(Settings.NODE_NAME));
+		checkWritable(directory);
+		return node.find(Settings.NODE_NAME)
+			.map((name) -> new StateFile(directory.toAbsolutePath(), node.get(Settings.CLUSTER), name))
+			.orElse(null);
+	}
+
+	private static void checkWritable(Path directory) {
 		try {
 			if (!Files.isDirectory(directory)) {
 				// Check first, because createDirectories() fails if the path is a link to
@@ -116,7 +121,6 @@ public final class StateFile {
 			throw new InvalidSettingException(SETTING, "'" + directory + "'",
 					"must be a directory that this process can create and write to; the attempt failed with " + ex);
 		}
-		return file;
 	}
 
 	/**
@@ -124,10 +128,13 @@ public final class StateFile {
 	 * contains part of the node's name, so that people recognize it, and the identity of
 	 * the node, which makes it unique.
 	 */
-	private static String fileName(String cluster, String name) {
-		String readable = name.replaceAll("[^A-Za-z0-9_-]+", "-");
-		return "gossip-" + readable.substring(0, Math.min(readable.length(), MAX_READABLE_CHARS)) + "-"
-				+ HexFormat.of().toHexDigits(NodeId.ofName(cluster, name).value());
+	static String fileName(String cluster, String name) {
+		return fileName(name, NodeId.ofName(cluster, name));
+	}
+
+	static String fileName(String label, NodeId id) {
+		String readable = label.replaceAll("[^A-Za-z0-9_-]+", "-");
+		return "gossip-" + readable.substring(0, Math.min(readable.length(), MAX_READABLE_CHARS)) + "-" + id;
 	}
 
 	Path path() {
@@ -191,6 +198,11 @@ public final class StateFile {
 	 * @param isValid the rule for its entries
 	 */
 	record Entries(ChecksummedFile file, String title, Predicate<byte[]> isValid) {
+
+		static Entries ofValues(Path directory, String base) {
+			return new Entries(new ChecksummedFile(directory.resolve(base + ".values"), MAX_ENTRIES_BYTES),
+					"gossip cluster values 1", Values::isRestorable);
+		}
 
 		/** Reads the entries, of which there are none without a file. */
 		List<byte[]> read() throws IOException {

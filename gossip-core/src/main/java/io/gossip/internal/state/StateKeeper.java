@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.state.StateFile.Versions;
 import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.Scheduler;
@@ -23,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the node's incarnation and content version to its state file whenever one of
  * them grows. After a restart, the node begins well above them, so that the others accept
- * its updates at once, even if the last few writes are missing. The cluster values and
- * the records of jobs are written in the same way. Only the node thread calls the
- * methods, unless noted, and the writes run in the background.
+ * its updates at once, even if the last few writes are missing. The records of jobs are
+ * written in the same way. Only the node thread calls the methods, unless noted, and the
+ * writes run in the background.
  */
 public final class StateKeeper {
 
@@ -48,20 +47,19 @@ public final class StateKeeper {
 
 	private final Executor writer;
 
+	/** Runs on the node thread if somebody has deleted the files. */
+	private final Runnable onDeleted;
+
 	private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
 	private Versions newest = Versions.NONE;
 
 	private Versions handedOver = Versions.NONE;
 
-	private @Nullable Values values;
-
 	private Supplier<List<byte[]>> jobs = List::of;
 
 	/** Null unless the records of jobs have changed since the last write began. */
 	private @Nullable CompletableFuture<Void> jobsWritten;
-
-	private int handedOverRevision;
 
 	/** Whether a write is running, or the delay that follows each write. */
 	private boolean isBusy;
@@ -71,18 +69,18 @@ public final class StateKeeper {
 	/** The last content of each file, which only the writer uses. */
 	private Saved stored = Saved.NONE;
 
-	public StateKeeper(StateFile file, Scheduler scheduler, Warnings warnings, Counters counters) {
+	public StateKeeper(StateFile file, Scheduler scheduler, Warnings warnings, Counters counters, Runnable onDeleted) {
 		this.file = file;
 		this.scheduler = scheduler;
 		this.warnings = warnings;
 		this.counters = counters;
+		this.onDeleted = onDeleted;
 		this.writer = new LimitedExecutor(scheduler, 1);
 	}
 
 	/** Reads the state with which this run begins. It blocks the starting thread. */
 	public Saved read() {
-		return new Saved(readVersions(), read(this.file.values(), "the cluster values"),
-				read(this.file.jobs(), "the scheduled jobs"));
+		return new Saved(readVersions(), readJobs());
 	}
 
 	private Versions readVersions() {
@@ -99,13 +97,14 @@ public final class StateKeeper {
 		}
 	}
 
-	private List<byte[]> read(StateFile.Entries entries, String content) {
+	private List<byte[]> readJobs() {
 		try {
-			return entries.read();
+			return this.file.jobs().read();
 		}
 		catch (IOException ex) {
-			this.warnings.raise(Warning.STATE_UNUSABLE, content, "This node cannot restore " + content + " from "
-					+ entries.file().path() + ": " + ex.getMessage() + ". It has only those that other members know.");
+			this.warnings.raise(Warning.STATE_UNUSABLE, "jobs",
+					"This node cannot restore the scheduled jobs from " + this.file.jobs().file().path() + ": "
+							+ ex.getMessage() + ". It has only those that other members know.");
 			return List.of();
 		}
 	}
@@ -128,8 +127,7 @@ public final class StateKeeper {
 	}
 
 	/** Writes what has changed, at once or after the current write. */
-	public void keep(int incarnation, int contentVersion, Values current) {
-		this.values = current;
+	public void keep(int incarnation, int contentVersion) {
 		if (incarnation != this.newest.incarnation() || contentVersion != this.newest.contentVersion()) {
 			this.newest = new Versions(incarnation, contentVersion);
 		}
@@ -139,30 +137,24 @@ public final class StateKeeper {
 	}
 
 	private void writeNext() {
-		Values current = this.values;
-		boolean hasNewValues = current != null && current.revision() != this.handedOverRevision;
 		CompletableFuture<Void> written = this.jobsWritten;
-		this.isBusy = !this.isClosed && current != null
-				&& (hasNewValues || written != null || !this.newest.equals(this.handedOver));
-		if (this.isBusy && current != null) {
+		this.isBusy = !this.isClosed && !this.newest.equals(Versions.NONE)
+				&& (written != null || !this.newest.equals(this.handedOver));
+		if (this.isBusy) {
 			Versions versions = this.newest.equals(this.handedOver) ? null : this.newest;
-			List<byte[]> entries = hasNewValues ? current.export() : null;
 			List<byte[]> records = (written != null) ? this.jobs.get() : null;
 			this.jobsWritten = null;
 			this.handedOver = this.newest;
-			this.handedOverRevision = current.revision();
 			this.writer.execute(() -> {
-				Exception failure = write(versions, entries, records);
+				Exception failure = write(versions, records);
 				this.scheduler.execute(() -> onWritten(failure, written));
 			});
 		}
 	}
 
 	/** Writes the given parts, and also the others if the state has been deleted. */
-	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> entries,
-			@Nullable List<byte[]> records) {
+	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> records) {
 		Saved all = new Saved(Objects.requireNonNullElse(versions, this.stored.versions()),
-				Objects.requireNonNullElse(entries, this.stored.values()),
 				Objects.requireNonNullElse(records, this.stored.jobs()));
 		this.stored = all;
 		try {
@@ -170,8 +162,8 @@ public final class StateKeeper {
 			if (records != null || (isDeleted && !all.jobs().isEmpty())) {
 				this.file.jobs().write(all.jobs());
 			}
-			if (entries != null || (isDeleted && !all.values().isEmpty())) {
-				this.file.values().write(all.values());
+			if (isDeleted) {
+				this.scheduler.execute(this.onDeleted);
 			}
 			if (versions != null || isDeleted) {
 				this.file.write(all.versions());
@@ -192,7 +184,6 @@ public final class StateKeeper {
 		}
 		if (failure != null) {
 			this.handedOver = Versions.NONE;
-			this.handedOverRevision = 0;
 			if (written != null && this.jobsWritten == null) {
 				this.jobsWritten = written;
 			}
@@ -213,7 +204,7 @@ public final class StateKeeper {
 		writeNext();
 		this.isClosed = true;
 		this.writer.execute(() -> {
-			write(null, null, null);
+			write(null, null);
 			this.closed.complete(null);
 		});
 	}
@@ -223,10 +214,10 @@ public final class StateKeeper {
 		this.scheduler.awaitQuietly(this.closed, LAST_WRITE_TIMEOUT);
 	}
 
-	/** The versions, cluster values and records of jobs in a state directory. */
-	public record Saved(Versions versions, List<byte[]> values, List<byte[]> jobs) {
+	/** The versions and the records of jobs in a state directory. */
+	public record Saved(Versions versions, List<byte[]> jobs) {
 
-		public static final Saved NONE = new Saved(Versions.NONE, List.of(), List.of());
+		public static final Saved NONE = new Saved(Versions.NONE, List.of());
 
 	}
 

@@ -1,6 +1,6 @@
 /**
- * The state directory, which keeps versions, cluster values and the records of jobs over
- * a restart of the process. Not part of the API.
+ * What a node keeps over a restart of the process: its versions, the cluster values and
+ * the records of jobs. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.state;

@@ -118,7 +118,16 @@ public enum Warning {
 	/** The application sends messages or writes values faster than it may. */
 	RATE_LIMITED(Duration.ofMinutes(2)),
 
-	/** A file in the state directory was damaged at the start. */
+	/** The store of the cluster values cannot be read or written. */
+	VALUES_NOT_SAVED(null),
+
+	/** This node has written a value to a file system that will not last. */
+	VALUES_NOT_LASTING(null),
+
+	/** There is little room for more cluster values. */
+	VALUES_NEARLY_FULL(null),
+
+	/** A file or a row with saved state could not be used. */
 	STATE_UNUSABLE(Duration.ofMinutes(10)),
 
 	/** The state directory cannot be written. */

@@ -29,6 +29,8 @@ import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.text.Names;
+import io.gossip.spi.NodeServices;
+import io.gossip.spi.NodeServices.ValueChange;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,8 @@ public final class NodeValues implements ClusterValues, RunListener {
 
 	/** How long writers and listeners wait for a derivation that is stuck. */
 	private static final Duration DERIVATION_TIMEOUT = Duration.ofSeconds(10);
+
+	private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(2);
 
 	private final Scheduler scheduler;
 
@@ -100,13 +104,12 @@ public final class NodeValues implements ClusterValues, RunListener {
 
 	@Override
 	public void onValue(ClusterValueChanged change) {
-		String value = change.newValue();
-		ClusterValue old = (value != null)
-				? this.values.put(change.key(), new ClusterValue(value, change.writer(), change.time()))
-				: this.values.remove(change.key());
+		ClusterValue value = Values.valueAfter(change);
+		ClusterValue old = (value != null) ? this.values.put(change.key(), value) : this.values.remove(change.key());
 		changed();
-		if (change.oldValue() == null && old != null && old.value().equals(value)) {
-			// The engine has only restored what the previous run knew.
+		if (old != null && old.value().equals(change.newValue())) {
+			// The same text was written again, or the engine has restored what the
+			// previous run knew.
 			return;
 		}
 		this.listeners.publish(change);
@@ -118,10 +121,11 @@ public final class NodeValues implements ClusterValues, RunListener {
 	}
 
 	private static void log(ClusterValueChanged change) {
-		LOGGER.info("{}",
-				printable("'" + change.key() + "' was "
-						+ ((change.newValue() != null) ? "set to '" + change.newValue() + "'" : "removed") + " by "
-						+ change.writer() + " at " + change.time().truncatedTo(ChronoUnit.MILLIS)));
+		String what = (change.newValue() != null) ? "set to '" + change.newValue() + "'" : "removed";
+		String who = ((change.user() != null) ? "the user '" + change.user() + "' on " : "") + change.writer();
+		String before = (change.oldValue() != null) ? "was '" + change.oldValue() + "'" : "had no value";
+		LOGGER.info("{}", printable("'" + change.key() + "' was " + what + " by " + who + " at "
+				+ change.time().truncatedTo(ChronoUnit.MILLIS) + ", and " + before + " before"));
 	}
 
 	private static String printable(String text) {
@@ -198,7 +202,26 @@ public final class NodeValues implements ClusterValues, RunListener {
 		return this.calls.callAsync(write(key, null));
 	}
 
+	/** See {@link NodeServices#changeValue}. */
+	public ValueChange change(String key, @Nullable String value, @Nullable String user) {
+		check(key, value);
+		Written written = this.calls.call(
+				(result) -> result.complete(new Written(get(key).orElse(null), this.node.putValue(key, value, user))));
+		boolean isDone = this.scheduler.awaitQuietly(written.unsaved, SAVE_TIMEOUT);
+		awaitDerivations();
+		return new ValueChange(written.previous,
+				isDone ? written.unsaved.join().orElse(null) : "The save has not finished within "
+						+ SAVE_TIMEOUT.toSeconds() + " s. It goes on, and health reports if it fails.");
+	}
+
 	private NodeCalls.Call<Void> write(String key, @Nullable String value) {
+		check(key, value);
+		return NodeCalls.Call.of(() -> {
+			var unused = this.node.putValue(key, value, null);
+		});
+	}
+
+	private static void check(String key, @Nullable String value) {
 		int keyBytes = key.getBytes(StandardCharsets.UTF_8).length;
 		int valueBytes = (value != null) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
 		if (!Values.isKey(key)) {
@@ -210,7 +233,6 @@ public final class NodeValues implements ClusterValues, RunListener {
 					+ " bytes, but key and value" + " together must not exceed " + WireLimits.MAX_VALUE_BYTES
 					+ ". Store a reference instead");
 		}
-		return NodeCalls.Call.of(() -> this.node.putValue(key, value));
 	}
 
 	@Override
@@ -222,6 +244,9 @@ public final class NodeValues implements ClusterValues, RunListener {
 		});
 	}
 
+	private record Written(@Nullable String previous, CompletableFuture<Optional<String>> unsaved) {
+	}
+
 	/** What the values need from the node. Only the node thread calls the methods. */
 	public interface Node {
 
@@ -229,8 +254,11 @@ public final class NodeValues implements ClusterValues, RunListener {
 
 		Member self();
 
-		/** Writes a value, or removes it for null, and throws if the engine refuses. */
-		void putValue(String key, @Nullable String value);
+		/**
+		 * Writes a value, or removes it for null, and throws if the engine refuses.
+		 * @return completes after the save, with the reason if the change may not last
+		 */
+		CompletableFuture<Optional<String>> putValue(String key, @Nullable String value, @Nullable String user);
 
 	}
 

@@ -35,8 +35,8 @@ final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
 				}
 			}
 		}
-		return Objects.equals(oldValue, change.newValue()) || waiting
-			.add(new ClusterValueChanged(change.key(), oldValue, change.newValue(), change.writer(), change.time()));
+		return Objects.equals(oldValue, change.newValue()) || waiting.add(new ClusterValueChanged(change.key(),
+				oldValue, change.newValue(), change.writer(), change.user(), change.time()));
 	}
 
 }

@@ -53,7 +53,10 @@ class StateDirectoryIT {
 	}
 
 	private GossipConfig config(String name) {
-		return TestNodes.patient(CLUSTER, name).set(Settings.STATE_DIRECTORY, this.directory).build();
+		return TestNodes.patient(CLUSTER, name)
+			.set(Settings.VALUES_STORE, null)
+			.set(Settings.STATE_DIRECTORY, this.directory)
+			.build();
 	}
 
 	private GossipNode node(String name, GossipNode... seeds) {
@@ -92,7 +95,10 @@ class StateDirectoryIT {
 
 	@Test
 	void valuesAndRemovalsSurviveARestartOfAllNodes() throws Exception {
-		GossipNode seed = node("seed");
+		GossipConfig elsewhere = config("seed").toBuilder()
+			.set(Settings.STATE_DIRECTORY, this.directory.resolve("seed"))
+			.build();
+		GossipNode seed = this.nodes.node(elsewhere.toBuilder());
 		seed.start();
 		GossipNode other = node("n", seed);
 		other.start();
@@ -108,7 +114,7 @@ class StateDirectoryIT {
 		first.start();
 		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();
 		assertThat(first.cluster().values().all()).isEqualTo(Map.of("old", "1"));
-		GossipNode second = node("seed", first);
+		GossipNode second = this.nodes.node(elsewhere.toBuilder(), first);
 		second.start();
 		eventually("both have the last state",
 				() -> List.of(first, second)

@@ -16,6 +16,8 @@ import io.gossip.NodePhase;
 import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -65,7 +67,8 @@ final class SimulatedRuntime implements Scheduler, Transport {
 		this.node = node;
 		this.effects = effects;
 		this.random = world.randomStream(-1L - node.index());
-		this.runtime = new NodeRuntime(config, seeds, this, this, engines, node.counters());
+		this.runtime = new NodeRuntime(config.toBuilder().set(Settings.VALUES_STORE, ValueStorage.MEMORY).build(),
+				seeds, this, this, engines, node.counters());
 		this.gossipNode = GossipNode.of(this.runtime);
 	}
 

@@ -29,7 +29,7 @@ class ValueEntryTests {
 	void aLongNameStaysValidIfItIsCutAfterASpace() {
 		ValueEntry entry = ValueEntry.of("k", "v", 1, 1, "w".repeat(63) + " and more", 0);
 		assertThat(isAccepted(entry.body)).isTrue();
-		assertThat(entry.writerName()).isEqualTo("w".repeat(63));
+		assertThat(entry.changeFrom(null).writer()).isEqualTo("w".repeat(63));
 	}
 
 	@Test

@@ -12,27 +12,31 @@ import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.runtime.SimulatedHosts;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.TemporaryHome;
+import io.gossip.testing.TestNodes;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A state file with a correct checksum is checked like a message from the network. */
-class DamagedStateTests {
+class DamagedStateIT {
 
 	private static final long TIMESTAMP = 1_767_225_600_000_000L;
 
-	private final SimulatedHosts hosts = new SimulatedHosts();
+	@AutoClose
+	private final TestNodes nodes = new TestNodes();
 
-	@TempDir
-	private Path directory;
+	/** JUnit would delete a temporary directory before it closes the nodes. */
+	private final Path directory = TemporaryHome.path().resolve("state");
 
 	private GossipConfig.Builder config() {
-		return SimulatedHosts.named("n").set(Settings.STATE_DIRECTORY, this.directory);
+		return TestNodes.patient("state", "n")
+			.set(Settings.VALUES_STORE, null)
+			.set(Settings.STATE_DIRECTORY, this.directory);
 	}
 
 	private StateFile file() {
@@ -40,7 +44,7 @@ class DamagedStateTests {
 	}
 
 	private GossipNode start() {
-		GossipNode node = this.hosts.started(config(), null);
+		GossipNode node = this.nodes.started(config());
 		assertThat(node.awaitJoined(Duration.ofMinutes(1))).isTrue();
 		return node;
 	}

@@ -1,0 +1,267 @@
+package io.gossip.internal.state;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the cluster values of one run last. It has a {@link ValueSaver} for each store,
+ * and decides when they save, what counts as saved and what is worth a warning. Only the
+ * node thread calls the methods, unless noted.
+ */
+public final class SavedValues {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
+
+	/** Lets received changes gather, and lets their writer save them first. */
+	private static final Duration DELAY = Duration.ofMillis(100);
+
+	/**
+	 * The instances of a service look at their database this far apart, so that all but
+	 * the first find nothing left to write.
+	 */
+	private static final Duration TURN = Duration.ofSeconds(1);
+
+	private static final Duration DATABASE_RETRY_DELAY = Duration.ofSeconds(2);
+
+	private static final Duration FILE_RETRY_DELAY = Duration.ofSeconds(10);
+
+	private static final Duration LAST_SAVE_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final String CHOICES = "Set gossip.values.store=jdbc, or put gossip.node.state-directory on a"
+			+ " persistent volume. If another service saves the values, or they need not last, set gossip.values.store=memory.";
+
+	private static final String NOT_LASTING = "This instance saves the cluster values only in the file system of its"
+			+ " container, so they are lost when all instances are replaced. " + CHOICES;
+
+	private final Node node;
+
+	private final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private final Counters counters;
+
+	private final boolean isLasting;
+
+	private final List<ValueSaver> savers = new ArrayList<>();
+
+	private final CompletableFuture<Void> known = new CompletableFuture<>();
+
+	private volatile CompletableFuture<?> closed = CompletableFuture.completedFuture(null);
+
+	/** The values of the engine, or null until the run is open. */
+	private @Nullable Values values;
+
+	private boolean hasWritten;
+
+	public SavedValues(ValueSites sites, GossipConfig config, Node node, Scheduler scheduler, Warnings warnings,
+			Counters counters) {
+		this.node = node;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.counters = counters;
+		this.isLasting = sites.isHomeLasting() || !sites.usesHome(config);
+		Policy policy = new Policy();
+		sites.open(config, warnings)
+			.forEach((kind, store) -> this.savers
+				.add(new ValueSaver(kind, new ValueExchange(store, scheduler, warnings), policy)));
+	}
+
+	/** Reads the stores. It blocks the starting thread. */
+	public void read() {
+		this.savers.forEach(ValueSaver::read);
+	}
+
+	/** Restores what has been {@link #read}, and from now on saves these values. */
+	public void open(Values current) {
+		this.values = current;
+		this.savers.forEach(ValueSaver::open);
+	}
+
+	/** Follows a step of the engine. This runs for every packet. */
+	public void review() {
+		if (this.values == null) {
+			return;
+		}
+		for (int i = 0; i < this.savers.size(); i++) {
+			this.savers.get(i).review();
+		}
+		if (!this.known.isDone() && this.node.phase() != NodePhase.JOINING
+				&& (this.node.phase() != NodePhase.JOINED || !awaitsDatabase())) {
+			this.known.complete(null);
+		}
+	}
+
+	private boolean awaitsDatabase() {
+		return this.savers.stream().anyMatch((saver) -> saver.kind == StoreKind.DATABASE && !saver.isRead())
+				&& !(this.node.hasSnapshot() && this.node.view().members().stream().anyMatch(this::isOtherAndReady));
+	}
+
+	/** A member that is still starting may be waiting for the database itself. */
+	private boolean isOtherAndReady(Member member) {
+		return !member.id().equals(this.node.self().id()) && !member.metadata().containsKey(ServiceMetadata.NOT_READY);
+	}
+
+	/**
+	 * Completes when the node has the cluster's values, or will never get them. Any
+	 * thread may call this method.
+	 */
+	public CompletableFuture<Void> known() {
+		return this.known;
+	}
+
+	/**
+	 * Saves a change that this node has made.
+	 * @return completes after the save, with the reason if the change may not last
+	 */
+	public CompletableFuture<Optional<String>> saveOwnChange() {
+		this.hasWritten = true;
+		if (!this.isLasting) {
+			this.warnings.raise(Warning.VALUES_NOT_LASTING, NOT_LASTING);
+		}
+		// With a database, the state directory may well be temporary, so it does not
+		// count.
+		boolean hasDatabase = this.savers.stream().anyMatch((saver) -> saver.kind == StoreKind.DATABASE);
+		CompletableFuture<Optional<String>> all = CompletableFuture
+			.completedFuture(this.isLasting ? Optional.empty() : Optional.of(NOT_LASTING));
+		for (ValueSaver saver : this.savers) {
+			CompletableFuture<Optional<String>> one = saver.saveNow();
+			if (!hasDatabase || saver.kind == StoreKind.DATABASE) {
+				all = all.thenCombine(one,
+						(earlier, problem) -> earlier.or(() -> problem.map((text) -> unsaved(saver, text))));
+			}
+		}
+		return all;
+	}
+
+	/** Writes the files again, because somebody has deleted them. */
+	public void saveAgain() {
+		for (ValueSaver saver : this.savers) {
+			var unused = saver.saveNow();
+		}
+	}
+
+	private static String unsaved(ValueSaver saver, String problem) {
+		return "Changes of the cluster values are unsaved, because this node cannot write to " + saver + ": " + problem
+				+ ". They apply all the same, and the node keeps trying, but a stop of all instances may lose them."
+				+ ((saver.kind == StoreKind.HOME_FILE) ? " " + CHOICES : "");
+	}
+
+	/** An unwritable home is common, and matters only to a node that changes values. */
+	private boolean mattersIfUnsaved(ValueSaver saver) {
+		return saver.kind != StoreKind.HOME_FILE || this.hasWritten;
+	}
+
+	/** Begins the last save. */
+	public void close() {
+		this.known.complete(null);
+		if (this.values != null) {
+			this.closed = CompletableFuture.allOf(this.savers.stream()
+				.map((saver) -> mattersIfUnsaved(saver) ? logFailure(saver, saver.close()) : saver.close())
+				.toArray(CompletableFuture<?>[]::new));
+		}
+	}
+
+	private static CompletableFuture<?> logFailure(ValueSaver saver, CompletableFuture<Optional<String>> last) {
+		return last.thenAccept((problem) -> problem.ifPresent((text) -> LOGGER
+			.warn("This node stops without having saved the cluster values in {}: {}", saver, text)));
+	}
+
+	/** Waits for the last save. Any thread but the node thread may call this method. */
+	public void awaitClosed() {
+		if (!this.scheduler.awaitQuietly(this.closed, LAST_SAVE_TIMEOUT)) {
+			LOGGER.warn("This node stops, although its last save of the cluster values has not finished within {} s",
+					LAST_SAVE_TIMEOUT.toSeconds());
+			this.closed = CompletableFuture.completedFuture(null);
+		}
+	}
+
+	/** What the saved values need from a run. */
+	public interface Node {
+
+		NodePhase phase();
+
+		Member self();
+
+		ClusterView view();
+
+		/** Returns whether another member has sent all its values. */
+		boolean hasSnapshot();
+
+		/** Merges saved entries into the values, in a step of the engine. */
+		void restoreValues(List<byte[]> entries);
+
+	}
+
+	private final class Policy implements ValueSaver.Owner {
+
+		@Override
+		public Values values() {
+			return Objects.requireNonNull(SavedValues.this.values, "the run is open");
+		}
+
+		@Override
+		public Duration delay(StoreKind kind, boolean isRetry) {
+			if (kind != StoreKind.DATABASE) {
+				return isRetry ? FILE_RETRY_DELAY : DELAY;
+			}
+			// Each service takes its own turns, because it may have its own database.
+			Member self = SavedValues.this.node.self();
+			long earlier = SavedValues.this.node.view()
+				.membersOf(self.service().map(Names::normalizeService).orElse(""))
+				.stream()
+				.takeWhile((status) -> !status.member().id().equals(self.id()))
+				.count();
+			return TURN.multipliedBy(earlier).plus(isRetry ? DATABASE_RETRY_DELAY : DELAY);
+		}
+
+		@Override
+		public void restore(List<byte[]> entries) {
+			SavedValues.this.node.restoreValues(entries);
+		}
+
+		@Override
+		public void report(ValueSaver saver, @Nullable String problem) {
+			String text = (problem != null) ? describe(saver, problem) : null;
+			if (text == null) {
+				SavedValues.this.warnings.clear(Warning.VALUES_NOT_SAVED, saver.toString());
+				return;
+			}
+			SavedValues.this.warnings.raise(Warning.VALUES_NOT_SAVED, saver.toString(), text);
+			if (saver.kind == StoreKind.OWN_FILE || saver.kind == StoreKind.SHARED_FILE) {
+				SavedValues.this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
+			}
+		}
+
+		/** Returns the warning about a problem, or null if nothing is at stake. */
+		private @Nullable String describe(ValueSaver saver, String problem) {
+			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || awaitsDatabase())) {
+				return "This node cannot read the cluster values from " + saver + ": " + problem
+						+ ". Until it can, it has only those that other members know, and changes are unsaved.";
+			}
+			return (values().revision() != 0 && mattersIfUnsaved(saver)) ? unsaved(saver, problem) : null;
+		}
+
+	}
+
+}

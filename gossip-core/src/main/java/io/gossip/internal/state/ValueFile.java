@@ -1,0 +1,135 @@
+package io.gossip.internal.state;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+
+import io.gossip.internal.support.OwnerOnly;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import io.gossip.spi.ValueStore;
+
+/**
+ * A file of cluster values. An update merges what the file has, so that an instance with
+ * older values does not overwrite newer ones.
+ */
+final class ValueFile implements ValueStore {
+
+	/**
+	 * The lock of a file belongs to the process, so its nodes must take turns as well.
+	 */
+	private static final Lock PROCESS = new ReentrantLock();
+
+	private final Path directory;
+
+	private final StateFile.Entries entries;
+
+	private final StoreKind kind;
+
+	private final Warnings warnings;
+
+	ValueFile(Path directory, String base, StoreKind kind, Warnings warnings) {
+		this.directory = directory.toAbsolutePath();
+		this.entries = StateFile.Entries.ofValues(this.directory, base);
+		this.kind = kind;
+		this.warnings = warnings;
+	}
+
+	private Path path() {
+		return this.entries.file().path();
+	}
+
+	@Override
+	public Saved read() throws IOException {
+		if (!Files.isDirectory(this.directory)) {
+			return Saved.NONE;
+		}
+		try {
+			List<byte[]> found = this.entries.read();
+			return found.isEmpty() ? Saved.NONE : new Saved(found, Files.getLastModifiedTime(path()).toInstant());
+		}
+		catch (IOException ex) {
+			if (!Files.notExists(path(), LinkOption.NOFOLLOW_LINKS)) {
+				throw ex;
+			}
+			this.warnings.raise(Warning.STATE_UNUSABLE, toString(), "This node cannot restore the cluster values from "
+					+ this + ": " + ex.getMessage() + ". It has only those that other members know.");
+			return Saved.NONE;
+		}
+	}
+
+	@Override
+	public void update(Function<List<byte[]>, Merged> merge) throws IOException {
+		createDirectory();
+		if (this.kind == StoreKind.OWN_FILE) {
+			replace(merge);
+			return;
+		}
+		PROCESS.lock();
+		try (FileChannel lock = openLock()) {
+			lock.lock();
+			replace(merge);
+		}
+		finally {
+			PROCESS.unlock();
+		}
+	}
+
+	private void createDirectory() throws IOException {
+		if (Files.isDirectory(this.directory)) {
+			return;
+		}
+		if (this.kind != StoreKind.HOME_FILE) {
+			Files.createDirectories(this.directory);
+		}
+		else if (Files.isDirectory(this.directory.getParent())) {
+			Files.createDirectories(this.directory, OwnerOnly.directory(this.directory));
+		}
+		else {
+			throw new IOException("the home directory does not exist");
+		}
+	}
+
+	/** The file of values cannot be locked itself, because each write replaces it. */
+	private FileChannel openLock() throws IOException {
+		Path lock = this.directory.resolve(path().getFileName() + ".lock");
+		try {
+			return open(lock);
+		}
+		catch (AccessDeniedException ex) {
+			// It is left from another user id.
+			Files.deleteIfExists(lock);
+			return open(lock);
+		}
+	}
+
+	private static FileChannel open(Path lock) throws IOException {
+		return FileChannel.open(lock,
+				Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+				OwnerOnly.file(lock));
+	}
+
+	private void replace(Function<List<byte[]>, Merged> merge) throws IOException {
+		List<byte[]> stored = read().entries();
+		List<byte[]> merged = List.copyOf(merge.apply(stored).entries().values());
+		if (!Arrays.deepEquals(merged.toArray(), stored.toArray())) {
+			this.entries.write(merged);
+		}
+	}
+
+	@Override
+	public String toString() {
+		return path().toString();
+	}
+
+}

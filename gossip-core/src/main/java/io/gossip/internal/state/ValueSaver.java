@@ -1,0 +1,206 @@
+package io.gossip.internal.state;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import io.gossip.Subscription;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.state.ValueExchange.Result;
+import io.gossip.internal.support.LimitedExecutor;
+import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one {@link ValueExchange} at a time in the background, until a store has all
+ * values of a run. Only the node thread calls the methods, unless noted.
+ */
+final class ValueSaver {
+
+	/**
+	 * An exchange that takes longer is reported, as with an exhausted connection pool.
+	 */
+	private static final Duration EXCHANGE_TIMEOUT = Duration.ofSeconds(5);
+
+	/** How long the start waits for a database, which is then read in the background. */
+	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(3);
+
+	final StoreKind kind;
+
+	private final ValueExchange exchange;
+
+	private final Owner owner;
+
+	private final Scheduler scheduler;
+
+	private final Executor worker;
+
+	private CompletableFuture<Result> firstRead = new CompletableFuture<>();
+
+	/** The outcome of the next exchange: nothing, or why it has failed. */
+	private CompletableFuture<Optional<String>> next = new CompletableFuture<>();
+
+	/** Begins the next exchange, or reports that the current one hangs. */
+	private @Nullable Subscription timer;
+
+	private boolean isBusy = true;
+
+	/** Whether the next exchange follows the current one without a delay. */
+	private boolean isUrgent;
+
+	private boolean hasFailed;
+
+	private boolean isRead;
+
+	private boolean isClosed;
+
+	/** The revision of the values that the store is known to have. */
+	private int savedRevision;
+
+	ValueSaver(StoreKind kind, ValueExchange exchange, Owner owner) {
+		this.kind = kind;
+		this.exchange = exchange;
+		this.owner = owner;
+		this.scheduler = exchange.scheduler();
+		this.worker = new LimitedExecutor(this.scheduler, 1);
+	}
+
+	boolean isRead() {
+		return this.isRead;
+	}
+
+	/** Reads the store. It blocks the starting thread. */
+	void read() {
+		if (this.kind == StoreKind.DATABASE) {
+			this.firstRead = inBackground(List.of());
+			this.scheduler.awaitQuietly(this.firstRead, FIRST_READ_TIMEOUT);
+		}
+		else {
+			this.firstRead.complete(this.exchange.run(List.of()));
+		}
+	}
+
+	/** Restores what has been {@link #read}, at once or when it arrives. */
+	void open() {
+		follow(this.firstRead, 0, new CompletableFuture<>());
+	}
+
+	/** Plans an exchange if the store lacks something. This runs for every packet. */
+	void review() {
+		if (!this.isBusy && this.timer == null && !this.isClosed && isBehind()) {
+			this.timer = this.scheduler.schedule(this.owner.delay(this.kind, this.hasFailed).toNanos(), this::begin);
+		}
+	}
+
+	private boolean isBehind() {
+		return this.hasFailed || this.savedRevision != this.owner.values().revision();
+	}
+
+	/**
+	 * Begins an exchange at once, or after the current one.
+	 * @return completes when it ends, with the reason if it has failed
+	 */
+	CompletableFuture<Optional<String>> saveNow() {
+		CompletableFuture<Optional<String>> outcome = this.next;
+		this.isUrgent = true;
+		begin();
+		return outcome;
+	}
+
+	private void begin() {
+		if (this.isBusy || this.isClosed) {
+			return;
+		}
+		cancelTimer();
+		this.isBusy = true;
+		this.isUrgent = false;
+		CompletableFuture<Optional<String>> outcome = this.next;
+		this.next = new CompletableFuture<>();
+		Values values = this.owner.values();
+		follow(inBackground(values.export()), values.revision(), outcome);
+	}
+
+	private CompletableFuture<Result> inBackground(List<byte[]> own) {
+		return CompletableFuture.supplyAsync(() -> this.exchange.run(own), this.worker);
+	}
+
+	private void follow(CompletableFuture<Result> running, int revision, CompletableFuture<Optional<String>> outcome) {
+		if (running.isDone()) {
+			end(running.join(), revision, outcome);
+			return;
+		}
+		this.timer = this.scheduler.schedule(EXCHANGE_TIMEOUT.toNanos(),
+				() -> this.owner.report(this, "it has not answered within " + EXCHANGE_TIMEOUT.toSeconds() + " s"));
+		var unused = running.thenAccept((result) -> this.scheduler.execute(() -> end(result, revision, outcome)));
+	}
+
+	private void end(Result result, int revision, CompletableFuture<Optional<String>> outcome) {
+		if (!this.isClosed) {
+			cancelTimer();
+			this.hasFailed = result.problem() != null;
+			if (!this.hasFailed) {
+				this.isRead = true;
+				this.savedRevision = revision;
+				this.owner.restore(result.news());
+			}
+			this.owner.report(this, result.problem());
+			this.isBusy = false;
+			if (this.isUrgent) {
+				begin();
+			}
+			review();
+		}
+		outcome.complete(Optional.ofNullable(result.problem()));
+	}
+
+	private void cancelTimer() {
+		if (this.timer != null) {
+			this.timer.close();
+			this.timer = null;
+		}
+	}
+
+	/**
+	 * Begins the last exchange. A file always gets one, because it may have been deleted.
+	 * @return completes when it ends, with the reason if it has failed
+	 */
+	CompletableFuture<Optional<String>> close() {
+		cancelTimer();
+		this.isClosed = true;
+		Values values = this.owner.values();
+		if (values.revision() != 0 && (isBehind() || this.kind != StoreKind.DATABASE)) {
+			var unused = inBackground(values.export())
+				.thenAccept((result) -> this.next.complete(Optional.ofNullable(result.problem())));
+		}
+		else {
+			this.next.complete(Optional.empty());
+		}
+		return this.next;
+	}
+
+	@Override
+	public String toString() {
+		return this.exchange.store().toString();
+	}
+
+	/** What a saver needs from its run. */
+	interface Owner {
+
+		Values values();
+
+		/** Returns how long an exchange that is not urgent waits. */
+		Duration delay(StoreKind kind, boolean isRetry);
+
+		/** Merges the entries that only a store had, of which there may be none. */
+		void restore(List<byte[]> entries);
+
+		/**
+		 * Takes note of an exchange that has failed or hangs, or of a success for null.
+		 */
+		void report(ValueSaver saver, @Nullable String problem);
+
+	}
+
+}

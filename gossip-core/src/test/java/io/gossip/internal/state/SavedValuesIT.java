@@ -1,0 +1,240 @@
+package io.gossip.internal.state;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
+import io.gossip.node.GossipNode;
+import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Eventually;
+import io.gossip.testing.SlowMachine;
+import io.gossip.testing.TemporaryHome;
+import io.gossip.testing.TestNodes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.gossip.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Real nodes that save the cluster values in files. */
+class SavedValuesIT {
+
+	private final Path home = TemporaryHome.path();
+
+	private final Path directory = this.home.resolve("state");
+
+	@AutoClose
+	private final TestNodes nodes = new TestNodes();
+
+	private static GossipConfig.Builder unnamed() {
+		return TestNodes.patient("shop", "n").set(Settings.NODE_NAME, null).set(Settings.VALUES_STORE, null);
+	}
+
+	private GossipConfig.Builder inDirectory() {
+		return unnamed().set(Settings.STATE_DIRECTORY, this.directory);
+	}
+
+	private GossipNode start(GossipConfig.Builder config, GossipNode... seeds) {
+		return joined(this.nodes.node(config, seeds));
+	}
+
+	private GossipNode standalone(GossipConfig.Builder config) {
+		return joined(this.nodes.node(config, GossipNode.Builder::standalone));
+	}
+
+	private static GossipNode joined(GossipNode node) {
+		node.start();
+		assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
+		return node;
+	}
+
+	private static Map<String, String> valuesOf(GossipNode node) {
+		return node.cluster().values().all();
+	}
+
+	private static List<String> warningsOf(GossipNode node) {
+		return SlowMachine.unexplained(node.diagnostics().status().warnings());
+	}
+
+	/** Repeats a change that a busy machine could not save in time. */
+	private static void save(GossipNode node, String key, String value) {
+		eventually("the change is saved", () -> node.services().changeValue(key, value, null).unsaved() == null);
+	}
+
+	private static List<Path> filesIn(Path folder) throws IOException {
+		try (Stream<Path> files = Files.list(folder)) {
+			return files.toList();
+		}
+	}
+
+	@Test
+	void aSavedChangeIsThereForTheNextProcessAndItsLogSaysSo() {
+		GossipNode first = start(unnamed());
+		save(first, "sms", "off");
+		save(first, "mail", "on");
+		save(first, "push", "on");
+		save(first, "push", null);
+		try (CapturedLog log = new CapturedLog()) {
+			assertThat(valuesOf(start(unnamed()))).isEqualTo(Map.of("sms", "off", "mail", "on"));
+			assertThat(log.text()).contains("Restored 2 cluster values from " + this.home.resolve(".gossip"))
+				.containsPattern("values, saved at 2\\d{3}-")
+				.doesNotContain("was set to");
+		}
+	}
+
+	@Test
+	void withoutValuesOrWithMemoryNothingIsCreated() throws IOException {
+		start(unnamed()).close();
+		start(inDirectory()).close();
+		GossipNode forgetful = start(inDirectory().set(Settings.VALUES_STORE, ValueStorage.MEMORY));
+		assertThat(forgetful.services().changeValue("sms", "off", null).unsaved()).isNull();
+		assertThat(warningsOf(forgetful)).isEmpty();
+		forgetful.close();
+		assertThat(filesIn(this.home)).containsExactly(this.directory);
+		assertThat(this.directory).isEmptyDirectory();
+	}
+
+	@Tag("system") // Windows lacks POSIX permissions
+	@Test
+	void onlyTheOwnerCanReadTheValuesInTheHome() throws IOException {
+		save(start(unnamed()), "sms", "off");
+		Path folder = this.home.resolve(".gossip");
+		assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+		assertThat(filesIn(folder)).isNotEmpty()
+			.allSatisfy((file) -> assertThat(Files.getPosixFilePermissions(file))
+				.isEqualTo(PosixFilePermissions.fromString("rw-------")));
+	}
+
+	@Test
+	void anotherClusterServiceOrPortHasItsOwnValuesButOtherSeedsOrANameDoNot() {
+		save(standalone(unnamed()), "sms", "off");
+		List<UnaryOperator<GossipConfig.Builder>> others = List.of((config) -> config.set(Settings.CLUSTER, "Shop"),
+				(config) -> config.set(Settings.SERVICE, "mail"), (config) -> config.set(Settings.PORT, 7000));
+		others.forEach((other) -> assertThat(valuesOf(standalone(other.apply(unnamed())))).isEmpty());
+		GossipNode seed = start(unnamed().set(Settings.VALUES_STORE, ValueStorage.MEMORY));
+		assertThat(valuesOf(start(unnamed().set(Settings.NODE_NAME, "n"), seed))).containsEntry("sms", "off");
+	}
+
+	@Test
+	void aStandaloneNodeSavesItsValuesInItsStateDirectory() {
+		save(standalone(inDirectory()), "sms", "off");
+		assertThat(valuesOf(start(inDirectory()))).containsEntry("sms", "off");
+		assertThat(this.home.resolve(".gossip")).doesNotExist();
+	}
+
+	@Test
+	void anUnnamedNodeSavesNeitherVersionsNorTheRecordsOfJobs() throws Exception {
+		GossipNode node = start(inDirectory());
+		CompletableFuture<Void> hasRun = new CompletableFuture<>();
+		node.cluster()
+			.jobs()
+			.schedule("job", (time) -> time.plus(Duration.ofMillis(50)), (time) -> hasRun.complete(null));
+		Eventually.result(hasRun);
+		node.close();
+		assertThat(this.directory).isEmptyDirectory();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void anInstanceWithOlderValuesDoesNotOverwriteNewerOnesInASharedDirectory(boolean isNamed) {
+		GossipNode newer = start(inDirectory().set(Settings.NODE_NAME, isNamed ? "pod-1" : null));
+		save(newer, "sms", "on");
+		save(newer, "push", "on");
+		GossipNode older = start(inDirectory().set(Settings.NODE_NAME, isNamed ? "pod-2" : null));
+		save(newer, "sms", "off");
+		save(newer, "push", null);
+		newer.close();
+		save(older, "mail", "on");
+		older.close();
+		assertThat(valuesOf(start(inDirectory().set(Settings.NODE_NAME, isNamed ? "pod-3" : null))))
+			.isEqualTo(Map.of("sms", "off", "mail", "on"));
+	}
+
+	@Test
+	void instancesThatWriteToOneFileAtOnceLoseNothing() {
+		List<GossipNode> all = IntStream.range(0, 4).mapToObj((i) -> standalone(inDirectory())).toList();
+		List<String> keys = new ArrayList<>();
+		for (int i = 0; i < 100; i++) {
+			keys.add("key-" + i);
+			all.get(i % all.size()).cluster().values().put("key-" + i, "on");
+		}
+		all.forEach((node) -> save(node, "key-0", "on"));
+		assertThat(valuesOf(standalone(inDirectory()))).containsOnlyKeys(keys);
+	}
+
+	@Test
+	void aHostThatWasAwayServesWhatItKnewAndThenNeitherUndoesAChangeNorRevivesAFlag() {
+		GossipNode stayer = start(unnamed());
+		GossipNode away = start(inDirectory(), stayer);
+		save(stayer, "sms", "on");
+		save(stayer, "push", "on");
+		eventually("both have the values", () -> valuesOf(away).size() == 2);
+		away.close();
+		save(stayer, "sms", "off");
+		save(stayer, "push", null);
+		stayer.close();
+
+		GossipNode back = start(inDirectory());
+		assertThat(valuesOf(back)).isEqualTo(Map.of("sms", "on", "push", "on"));
+		GossipNode restarted = start(unnamed(), back);
+		eventually("the newer values win", () -> valuesOf(back).equals(Map.of("sms", "off")));
+		assertThat(valuesOf(restarted)).isEqualTo(Map.of("sms", "off"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void anUnusableHomeMattersOnlyToANodeThatChangesAValue(boolean exists) throws IOException {
+		Files.writeString(this.home.resolve(".gossip"), "a file in the place of the directory");
+		System.setProperty("user.home", (exists ? this.home : this.home.resolve("missing")).toString());
+		GossipNode writer = start(unnamed());
+		GossipNode reader = start(unnamed(), writer);
+		assertThat(warningsOf(writer)).isEmpty();
+		eventually("the save has failed",
+				() -> String.valueOf(writer.services().changeValue("sms", "off", null).unsaved())
+					.contains(exists ? "FileAlreadyExists" : "the home directory does not exist"));
+		assertThat(warningsOf(writer)).singleElement().asString().contains("unsaved", "state-directory", "memory");
+		eventually("the change has spread", () -> valuesOf(reader).containsKey("sms"));
+		assertThat(warningsOf(reader)).isEmpty();
+		assertThat(this.home.resolve("missing")).doesNotExist();
+	}
+
+	@Test
+	void aFileOfANewerFormatIsSetAsideAndNamed() throws IOException {
+		save(start(inDirectory()), "sms", "off");
+		Path file = filesIn(this.directory).stream()
+			.filter((each) -> each.toString().endsWith(".values"))
+			.findAny()
+			.orElseThrow();
+		this.nodes.close();
+		Files.writeString(file, "gossip cluster values 2\nprecious");
+		GossipNode node = start(inDirectory());
+		save(node, "mail", "on");
+		assertThat(warningsOf(node)).singleElement().asString().contains("a newer version", ".values.newer");
+		assertThat(Path.of(file + ".newer")).content().endsWith("precious");
+	}
+
+	@Test
+	void theDatabaseNeedsTheStarter() {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> this.nodes.node(unnamed().set(Settings.VALUES_STORE, ValueStorage.JDBC)))
+			.withMessageContaining("must be file or memory");
+	}
+
+}
