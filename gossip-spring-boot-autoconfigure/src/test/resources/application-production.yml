@@ -6,6 +6,8 @@ gossip:
   node:
     name: production-1
     state-directory: target/state-of-production
+  values:
+    store: jdbc
   transport:
     port: 7999
     advertise-address: ${pod-address}

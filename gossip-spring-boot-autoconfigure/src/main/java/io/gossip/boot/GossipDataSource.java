@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
- * Qualifies the {@code DataSource} for the tables of seeds and revocations, which
- * otherwise use the application's main one. Declare it with
+ * Qualifies the {@code DataSource} for the tables of seeds, cluster values and
+ * revocations, which otherwise use the application's main one. Declare it with
  * {@code @Bean(defaultCandidate = false)}, so that Spring Boot still configures the main
  * one.
  */

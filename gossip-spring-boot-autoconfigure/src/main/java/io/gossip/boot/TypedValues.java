@@ -23,7 +23,8 @@ public interface TypedValues {
 	 * Binds the cluster values below a prefix to a record, by the rules of
 	 * {@code @ConfigurationProperties}. The application's own properties supply the
 	 * defaults for keys without a cluster value. Placeholders and expressions in cluster
-	 * values are never evaluated, and they cannot set a class, resource, file or URL.
+	 * values are never evaluated, and they cannot set a class, resource, file or URL. The
+	 * keys of a map are taken exactly as they are written, without brackets.
 	 *
 	 * <p>
 	 * Settings are valid if they can be converted, the record's constructor accepts them,

@@ -73,7 +73,7 @@ class ClusterValuesIT {
 			assertThat(request(one, "/flow", "GET", "").statusCode()).isEqualTo(404);
 			assertThat(one.getBean(Flags.class).audited).extracting(AuditEvent::getType, AuditEvent::getData)
 				.containsExactly(tuple("GOSSIP_VALUE_SET", Map.of("key", "flow", "value", "new")),
-						tuple("GOSSIP_VALUE_REMOVED", Map.of("key", "flow")));
+						tuple("GOSSIP_VALUE_REMOVED", Map.of("key", "flow", "previousValue", "new")));
 		}
 		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed)) {
 			assertThat(request(one, "", "GET", "").body()).isEqualTo("{}");

@@ -79,6 +79,8 @@ final class DemoNode {
 		properties.put("server.port", Integer.toString(this.settings.httpPort(this.number)));
 		properties.put("gossip.cluster", "demo");
 		properties.put("gossip.node.name", name());
+		// Each run of the demo begins with the default flags.
+		properties.put("gossip.values.store", "memory");
 		properties.put("gossip.transport.bind-address", LOOPBACK);
 		properties.put("gossip.transport.advertise-address", LOOPBACK);
 		properties.put("gossip.transport.port", Integer.toString(this.settings.gossipPort(this.number)));

@@ -2,6 +2,7 @@ package io.gossip.boot.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeSet;
 
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
@@ -18,6 +19,8 @@ import io.gossip.boot.ReadinessCheck;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.node.GossipNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +83,9 @@ public final class GossipAutoConfiguration {
 		GossipConfig.Builder builder = GossipConfig.builder();
 		try {
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
+			if (TestIsolation.isActive(environment)) {
+				builder.set(Settings.VALUES_STORE, ValueStorage.MEMORY);
+			}
 			return builder.build();
 		}
 		catch (InvalidSettingException ex) {
@@ -95,11 +101,21 @@ public final class GossipAutoConfiguration {
 		return new OnDemandCluster(node.cluster(), starter);
 	}
 
+	/** It is lazy, because creating it makes the application wait for the values. */
 	@Bean
+	@Lazy
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	ClusterValues gossipClusterValues(GossipNode node, NodeStarter starter) {
+		starter.expectValues();
 		return new OnDemandValues(node.cluster().values(), starter);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	ValuesBeforeTraffic gossipValuesBeforeTraffic(NodeStarter starter) {
+		return new ValuesBeforeTraffic(starter);
 	}
 
 	@Bean
@@ -273,7 +289,9 @@ public final class GossipAutoConfiguration {
 				ObjectProvider<GossipNodeBuilderCustomizer> customizers, GossipProperties properties,
 				Environment environment, ApplicationContext context) {
 			new PropertyCheck(environment).checkSettings(config, properties.enabled());
-			GossipNode.Builder builder = GossipNode.builder().config(config);
+			GossipNode.Builder builder = GossipNode.builder()
+				.config(config)
+				.environment(nameOf(environment), !Deployment.isLikely(environment));
 			if (properties.enabled()) {
 				IsolatedSeeds.apply(seeds.getObject(), properties, environment, builder);
 			}
@@ -289,6 +307,17 @@ public final class GossipAutoConfiguration {
 			// A bean may inject the node, and start it by itself.
 			node.services().beforeStart(() -> NodeStarter.startGuards(context));
 			return node;
+		}
+
+		/**
+		 * Saved values are found by this name, so it must stay the same in later
+		 * versions.
+		 */
+		private static String nameOf(Environment environment) {
+			Binder binder = Binder.get(environment);
+			return String.join(",", new TreeSet<>(List.of(environment.getActiveProfiles()))) + "\n"
+					+ binder.bind("server.port", String.class).orElse("8080") + "\n"
+					+ binder.bind("management.server.port", String.class).orElse("");
 		}
 
 	}

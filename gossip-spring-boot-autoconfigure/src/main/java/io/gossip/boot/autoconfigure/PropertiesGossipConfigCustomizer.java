@@ -12,6 +12,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -46,6 +47,8 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 
 	private final boolean isEnabled;
 
+	private final boolean hasJdbcSeeds;
+
 	private final String applicationName;
 
 	private final @Nullable String sslBundle;
@@ -58,6 +61,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 		this.applicationName = environment.getProperty("spring.application.name", "");
 		this.environment = environment;
 		this.isEnabled = properties.enabled();
+		this.hasJdbcSeeds = properties.jdbcSeeds().enabled();
 		this.sslBundle = properties.enabled() ? properties.security().ssl().bundle() : null;
 		this.bundles = bundles;
 	}
@@ -70,6 +74,9 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 	@Override
 	public void customize(GossipConfig.Builder builder) {
 		builder.set(Settings.SERVICE, this.applicationName.isBlank() ? "application" : this.applicationName.strip());
+		if (this.hasJdbcSeeds) {
+			builder.set(Settings.VALUES_STORE, ValueStorage.JDBC);
+		}
 		for (Setting<?> setting : Setting.all()) {
 			if (setting.equals(Settings.METADATA)) {
 				bind(setting, Bindable.mapOf(String.class, String.class))

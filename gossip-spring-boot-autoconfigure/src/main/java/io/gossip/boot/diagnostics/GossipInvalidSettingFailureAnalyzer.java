@@ -32,8 +32,8 @@ final class GossipInvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<
 					+ " the node detects its address.",
 			"seeds", " Name members by host and gossip port, such as host-a:7946, or [2001:db8::1]:7946 for IPv6.",
 			"node.state-directory",
-			" In a container, use a volume that outlives the container. If it is unset, the node learns its version"
-					+ " numbers from the others when it joins.",
+			" In a container, use a volume that outlives the container. If it is unset, the node saves only the cluster"
+					+ " values, in ~/.gossip.",
 			"security.key", SAME_KEY, "security.previous-key",
 			" It is needed only while the key is rotated. Otherwise, remove it.", "security.accept-plaintext",
 			" It is needed only while a running cluster gets its first key. Otherwise, remove it.", "node.metadata",

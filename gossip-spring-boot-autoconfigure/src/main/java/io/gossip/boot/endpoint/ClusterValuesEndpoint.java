@@ -1,11 +1,16 @@
 package io.gossip.boot.endpoint;
 
 import java.security.Principal;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
-import io.gossip.ClusterValue;
-import io.gossip.ClusterValues;
 import io.gossip.GossipException;
+import io.gossip.boot.TypedValues;
+import io.gossip.boot.values.ClusterTypedValues;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices.ValueChange;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +23,7 @@ import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.context.ApplicationEventPublisher;
@@ -32,60 +38,109 @@ class ClusterValuesEndpoint {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
-	private final ClusterValues values;
+	private static final int STATUS_ACCEPTED = 202;
+
+	private final GossipNode node;
+
+	/** Null if the application has replaced the {@link TypedValues}. */
+	private final @Nullable ClusterTypedValues records;
+
+	private final BoundKeys boundKeys;
 
 	private final ApplicationEventPublisher publisher;
 
-	ClusterValuesEndpoint(ClusterValues values, ApplicationEventPublisher publisher) {
-		this.values = values;
+	ClusterValuesEndpoint(GossipNode node, @Nullable ClusterTypedValues records, BoundKeys boundKeys,
+			ApplicationEventPublisher publisher) {
+		this.node = node;
+		this.records = records;
+		this.boundKeys = boundKeys;
 		this.publisher = publisher;
 	}
 
+	/**
+	 * Returns all values.
+	 * @param bound whether to list the keys of the bound records instead
+	 */
 	@ReadOperation
-	public Map<String, ClusterValue> values() {
-		return OperationResponseBody.of(this.values.entries());
+	public Map<String, ?> values(@Nullable Boolean bound) {
+		if (Boolean.TRUE.equals(bound)) {
+			return OperationResponseBody
+				.of(this.boundKeys.describe((this.records != null) ? this.records.boundKeys() : Map.of()));
+		}
+		return OperationResponseBody.of(this.node.cluster().values().entries());
 	}
 
 	/** Returns one value, or null (status 404) if there is none. */
 	@ReadOperation
-	public @Nullable String value(@Selector String key) {
-		return this.values.get(key).orElse(null);
+	public @Nullable String value(@Selector(match = Match.ALL_REMAINING) String[] path) {
+		return this.node.cluster().values().get(keyOf(path, null)).orElse(null);
 	}
 
-	/** Sets a value. A rejection has status 400, and gives the reason as "problem". */
+	/**
+	 * Sets a value. A rejection has status 400, and a change that may not last has 202.
+	 * Both give the reason as "problem".
+	 * @param key the key, if a path cannot express it
+	 * @param force whether to store what seems to be a mistake
+	 */
 	@WriteOperation
-	public WebEndpointResponse<Map<String, String>> put(SecurityContext context, @Selector String key,
-			@Nullable String value) {
+	public WebEndpointResponse<Map<String, String>> put(SecurityContext context,
+			@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String value, @Nullable String key,
+			@Nullable Boolean force) {
 		if (value == null) {
-			return rejection("The body must be a JSON object such as {\"value\": \"text\"}");
+			return problem("The body must be a JSON object such as {\"value\": \"text\"}",
+					WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
-		return change(context, "GOSSIP_VALUE_SET", Map.of("key", key, "value", value),
-				() -> this.values.put(key, value));
+		return change(context, keyOf(path, key), value, !Boolean.TRUE.equals(force));
 	}
 
 	@DeleteOperation
-	public WebEndpointResponse<Map<String, String>> remove(SecurityContext context, @Selector String key) {
-		return change(context, "GOSSIP_VALUE_REMOVED", Map.of("key", key), () -> this.values.remove(key));
+	public WebEndpointResponse<Map<String, String>> remove(SecurityContext context,
+			@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String key) {
+		return change(context, keyOf(path, key), null, /* isChecked= */ false);
 	}
 
-	private static WebEndpointResponse<Map<String, String>> rejection(String problem) {
-		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)),
-				WebEndpointResponse.STATUS_BAD_REQUEST);
+	private static String keyOf(String[] path, @Nullable String key) {
+		String joined = String.join("/", path);
+		return (joined.isEmpty() && key != null) ? key : joined;
 	}
 
-	private WebEndpointResponse<Map<String, String>> change(SecurityContext context, String type,
-			Map<String, Object> data, Runnable change) {
+	private static WebEndpointResponse<Map<String, String>> problem(String problem, int status) {
+		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)), status);
+	}
+
+	private WebEndpointResponse<Map<String, String>> change(SecurityContext context, String key, @Nullable String value,
+			boolean isChecked) {
+		Principal principal = context.getPrincipal();
+		String user = (principal != null) ? principal.getName() : null;
+		ValueChange change;
 		try {
-			change.run();
+			Optional<String> mistake = (isChecked && value != null && this.records != null)
+					? this.records.findMistake(key, value) : Optional.empty();
+			if (mistake.isPresent()) {
+				return problem(mistake.get() + ". To store it all the same, add \"force\": true",
+						WebEndpointResponse.STATUS_BAD_REQUEST);
+			}
+			change = this.node.services().changeValue(key, value, user);
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException.LimitReached ex) {
-			return rejection(String.valueOf(ex.getMessage()));
+			return problem(String.valueOf(ex.getMessage()), WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
-		Principal principal = context.getPrincipal();
-		String user = (principal != null) ? principal.getName() : "anonymous";
-		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", user, data.get("key"));
-		this.publisher.publishEvent(new AuditApplicationEvent(user, type, data));
-		return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+		audit(Objects.requireNonNullElse(user, "anonymous"), key, value, change.previous());
+		return (change.unsaved() != null) ? problem(change.unsaved(), STATUS_ACCEPTED)
+				: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+	}
+
+	private void audit(String user, String key, @Nullable String value, @Nullable String previous) {
+		Map<String, Object> data = new HashMap<>(Map.of("key", key));
+		if (value != null) {
+			data.put("value", value);
+		}
+		if (previous != null) {
+			data.put("previousValue", previous);
+		}
+		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", user, key);
+		this.publisher.publishEvent(
+				new AuditApplicationEvent(user, (value != null) ? "GOSSIP_VALUE_SET" : "GOSSIP_VALUE_REMOVED", data));
 	}
 
 }

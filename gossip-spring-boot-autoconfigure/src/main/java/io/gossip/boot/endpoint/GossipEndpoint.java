@@ -79,14 +79,17 @@ class GossipEndpoint {
 
 	private final @Nullable SharedCaches caches;
 
+	private final boolean showsValues;
+
 	GossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle, EffectiveSettings settings,
-			CallTargets targets, @Nullable SharedCaches caches) {
+			CallTargets targets, @Nullable SharedCaches caches, boolean showsValues) {
 		this.node = node;
 		this.events = events;
 		this.lifecycle = lifecycle;
 		this.settings = settings;
 		this.targets = targets;
 		this.caches = caches;
+		this.showsValues = showsValues;
 	}
 
 	/**
@@ -114,7 +117,8 @@ class GossipEndpoint {
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
 				diagnostics.jobs().stream().map(JobDescriptor::of).toList(),
 				(this.caches != null) ? this.caches.describe(view) : CachesDescriptor.NONE,
-				OwnershipDescriptor.of(diagnostics.ownership()), ValueDescriptor.latestOf(this.node.cluster().values()),
+				OwnershipDescriptor.of(diagnostics.ownership()),
+				ValueDescriptor.latestOf(this.node.cluster().values(), this.showsValues),
 				isKnown ? null : this.events.newestFirst(), isKnown ? null : this.settings.all());
 	}
 

@@ -1,6 +1,7 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.boot.CallFilter;
+import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
@@ -8,6 +9,7 @@ import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.cache.SharedCaches;
 import io.gossip.boot.discovery.CallTargets;
+import io.gossip.boot.values.ClusterTypedValues;
 import io.gossip.config.GossipConfig;
 import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.web.PathMapper;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -63,8 +68,26 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnAvailableEndpoint
-	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node, ApplicationEventPublisher publisher) {
-		return new ClusterValuesEndpoint(node.cluster().values(), publisher);
+	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node, ObjectProvider<TypedValues> records,
+			ObjectProvider<SanitizingFunction> sanitizers, ApplicationEventPublisher publisher) {
+		return new ClusterValuesEndpoint(node, (records.getIfUnique() instanceof ClusterTypedValues own) ? own : null,
+				new BoundKeys(sanitizers.orderedStream().toList()), publisher);
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	@ConditionalOnAvailableEndpoint(ClusterValuesEndpoint.class)
+	LastingValuesCheck gossipLastingValuesCheck(GossipNode node, ObjectProvider<EndpointAccessResolver> access,
+			Environment environment) {
+		return new LastingValuesCheck(node, access.getIfUnique(() -> new PropertiesEndpointAccessResolver(environment)),
+				environment);
+	}
+
+	@Bean
+	@ConditionalOnAvailableEndpoint(endpoint = ClusterValuesEndpoint.class, exposure = EndpointExposure.WEB)
+	ExposedValues gossipExposedValues() {
+		return new ExposedValues();
 	}
 
 	@Bean
@@ -85,10 +108,10 @@ public final class GossipEndpointAutoConfiguration {
 		@ConditionalOnMissingBean
 		GossipEndpoint gossipEndpointBean(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
 				EffectiveSettings settings, ObjectProvider<CallTargets> targets, ObjectProvider<CallFilter> filters,
-				ObjectProvider<SharedCaches> caches) {
+				ObjectProvider<SharedCaches> caches, ObjectProvider<ExposedValues> exposed) {
 			return new GossipEndpoint(node, events, lifecycle, settings,
 					targets.getIfAvailable(() -> CallTargets.withoutDiscovery(node, CallFilter.allOf(filters))),
-					caches.getIfAvailable());
+					caches.getIfAvailable(), exposed.getIfAvailable() != null);
 		}
 
 		@Bean
@@ -106,6 +129,13 @@ public final class GossipEndpointAutoConfiguration {
 			String path = PathMapper.getRootPath(paths.orderedStream().toList(), EndpointId.of("gossip"));
 			return new GossipPage(path.substring(path.lastIndexOf('/') + 1));
 		}
+
+	}
+
+	/**
+	 * Exists if the values can be read over HTTP anyway, so that the page may show them.
+	 */
+	static final class ExposedValues {
 
 	}
 

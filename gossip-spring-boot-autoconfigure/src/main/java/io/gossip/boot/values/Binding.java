@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,7 +14,6 @@ import java.util.function.Predicate;
 
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
-import io.gossip.boot.values.RecordBinder.Fault;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
  * Keeps the latest valid settings that the cluster values below one prefix result in.
  * They are bound when a value changes, so reading them never waits.
  */
-final class Binding<T> {
+final class Binding<T extends Record> {
 
 	/** A warning names no more values than this. */
 	private static final int MAX_NAMED = 5;
 
 	private static final int MAX_RETRIED_AT_ONCE = 10;
+
+	/** Among more doubtful keys than this, the invalid ones are sought by bisection. */
+	private static final int MAX_TRIED_SINGLY = 10;
 
 	private final ClusterValues values;
 
@@ -53,6 +56,43 @@ final class Binding<T> {
 		return this.state.bound.settings();
 	}
 
+	/** Returns the keys of the settings, with their effective values. */
+	SortedMap<String, @Nullable String> effective() {
+		return this.binder.keysOf(this.state.bound);
+	}
+
+	/**
+	 * Returns the keys that the settings have without cluster values, with their values.
+	 */
+	SortedMap<String, @Nullable String> defaults() {
+		try {
+			return this.binder.keysOf(this.binder.bind(Map.of()));
+		}
+		catch (RuntimeException ex) {
+			// A refresh has made the properties invalid on their own.
+			return new TreeMap<>();
+		}
+	}
+
+	/** Finds out what a change would do, without applying it. */
+	Preview preview(String key, String value) {
+		State<T> current = this.state;
+		if (!this.binder.covers(key)) {
+			return new Preview(null, false, effective().keySet());
+		}
+		Map<String, String> candidate = new TreeMap<>(current.accepted);
+		candidate.put(key, value);
+		try {
+			RecordBinder.Bound<T> bound = this.binder.bind(candidate);
+			return new Preview(null, bound.used().contains(key), this.binder.keysOf(bound).keySet());
+		}
+		catch (RuntimeException ex) {
+			return new Preview(Fault.isOfKeyAlone(ex, key)
+					? "The settings " + this.binder + " cannot take " + key + "='" + value + "': " + Fault.reasonOf(ex)
+					: null, true, Set.of());
+		}
+	}
+
 	/** Binds the current values, and from now on each change. */
 	void follow() {
 		if (!this.isFollowing.getAndSet(true)) {
@@ -72,7 +112,7 @@ final class Binding<T> {
 		}
 		catch (RuntimeException ex) {
 			this.services.warn("defaults " + this.binder,
-					"The settings " + this.binder + " ignore their refreshed properties (" + RecordBinder.reasonOf(ex)
+					"The settings " + this.binder + " ignore their refreshed properties (" + Fault.reasonOf(ex)
 							+ "). They cannot change until you correct that.");
 		}
 		// Values that were rejected may be valid with the new defaults.
@@ -87,8 +127,12 @@ final class Binding<T> {
 	private void update() {
 		while (true) {
 			State<T> old = this.state;
-			Map<String, ClusterValue> wanted = new TreeMap<>(this.values.entries());
-			wanted.keySet().removeIf((key) -> !this.binder.covers(key));
+			Map<String, ClusterValue> wanted = new TreeMap<>();
+			this.values.entries().forEach((key, value) -> {
+				if (this.binder.covers(key)) {
+					wanted.put(key, value);
+				}
+			});
 			if (wanted.equals(old.wanted)) {
 				return;
 			}
@@ -129,8 +173,8 @@ final class Binding<T> {
 
 	/**
 	 * Accepts as many changes as possible. Keys may be valid only together, so they are
-	 * first tried all at once, without those to which the failure points, and then
-	 * without each one in turn.
+	 * first tried all at once, without those to which the failure points, then in halves
+	 * if they are many, and then without each one in turn.
 	 */
 	private State<T> rebind(State<T> old, Map<String, ClusterValue> wanted, Predicate<String> isTried) {
 		Attempts attempts = new Attempts(old, wanted);
@@ -151,7 +195,7 @@ final class Binding<T> {
 				}
 			}
 		}
-		doubtful.forEach(attempts::acceptAllButOne);
+		doubtful.forEach(attempts::acceptMost);
 		for (int before = -1; before != changed.size();) {
 			before = changed.size();
 			changed.stream().filter((key) -> !attempts.isAccepted(key)).forEach((key) -> attempts.accept(Set.of(key)));
@@ -169,6 +213,16 @@ final class Binding<T> {
 	}
 
 	/**
+	 * What a change would do.
+	 *
+	 * @param problem why it is invalid whatever the other keys are, or null
+	 * @param isUsed whether its key is one of the settings
+	 * @param keys the keys that the settings would have
+	 */
+	record Preview(@Nullable String problem, boolean isUsed, Set<String> keys) {
+	}
+
+	/**
 	 * The state after a change of the cluster values.
 	 *
 	 * @param wanted those that may be meant for the settings
@@ -176,8 +230,8 @@ final class Binding<T> {
 	 * @param reasons why the other changes were rejected
 	 * @param bound the settings
 	 */
-	private record State<T>(Map<String, ClusterValue> wanted, Map<String, String> accepted, Map<String, String> reasons,
-			RecordBinder.Bound<T> bound) {
+	private record State<T extends Record>(Map<String, ClusterValue> wanted, Map<String, String> accepted,
+			Map<String, String> reasons, RecordBinder.Bound<T> bound) {
 	}
 
 	private final class Attempts {
@@ -202,6 +256,27 @@ final class Binding<T> {
 
 		private boolean isAccepted(String key) {
 			return Objects.equals(this.wanted.get(key), this.accepted.get(key));
+		}
+
+		private void acceptInHalves(List<String> keys) {
+			if (keys.size() > 1 && !keys.stream().allMatch(this::isAccepted)) {
+				for (List<String> half : List.of(keys.subList(0, keys.size() / 2),
+						keys.subList(keys.size() / 2, keys.size()))) {
+					accept(new TreeSet<>(half));
+					acceptInHalves(half);
+				}
+			}
+		}
+
+		private void acceptMost(Set<String> keys) {
+			Set<String> rest = new TreeSet<>(keys);
+			if (keys.size() > MAX_TRIED_SINGLY) {
+				acceptInHalves(List.copyOf(rest));
+				rest.removeIf(this::isAccepted);
+				// The halves may have separated keys that are valid only together.
+				accept(rest);
+			}
+			acceptAllButOne(rest);
 		}
 
 		private void acceptAllButOne(Set<String> keys) {
@@ -230,9 +305,9 @@ final class Binding<T> {
 				return List.of();
 			}
 			catch (RuntimeException ex) {
-				String reason = RecordBinder.reasonOf(ex);
+				String reason = Fault.reasonOf(ex);
 				keys.forEach((key) -> this.reasons.put(key, reason));
-				List<Fault> faults = RecordBinder.faultsOf(ex, keys);
+				List<Fault> faults = Fault.allOf(ex, keys);
 				faults.forEach((fault) -> fault.keys().forEach((key) -> this.reasons.put(key, fault.reason())));
 				return faults;
 			}

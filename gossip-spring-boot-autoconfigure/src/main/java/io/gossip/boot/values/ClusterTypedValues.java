@@ -1,22 +1,34 @@
 package io.gossip.boot.values;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.gossip.Internal;
 import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The {@link TypedValues} of a node. Equal requests share one binding. */
-final class ClusterTypedValues implements TypedValues, SmartApplicationListener {
+/**
+ * The {@link TypedValues} of a node. Equal requests share one binding.
+ *
+ * @hidden
+ */
+@Internal
+public final class ClusterTypedValues implements TypedValues, SmartApplicationListener {
 
 	/** Spring Cloud is optional, so its event is known only by name. */
 	private static final String REFRESH = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
@@ -51,32 +63,64 @@ final class ClusterTypedValues implements TypedValues, SmartApplicationListener 
 		}
 		Binding<T> shared = (Binding<T>) binding;
 		shared.follow();
+		this.starter.expectValues();
 		return () -> {
 			this.starter.startOnDemand();
 			return shared.settings();
 		};
 	}
 
+	/** Returns why a change is most likely a mistake, judging by the bound records. */
+	public Optional<String> findMistake(String key, String value) {
+		List<Binding.Preview> previews = this.bindings.values()
+			.stream()
+			.map((each) -> each.preview(key, value))
+			.toList();
+		if (previews.stream().anyMatch(Binding.Preview::isUsed)) {
+			return previews.stream().map(Binding.Preview::problem).filter(Objects::nonNull).sorted().findFirst();
+		}
+		if (this.node.cluster().values().get(key).isPresent()) {
+			return Optional.empty();
+		}
+		Set<String> known = new TreeSet<>();
+		previews.forEach((preview) -> known.addAll(preview.keys()));
+		return Spelling.findIntended(key, known)
+			.map((intended) -> "The key '" + key + "' would have no effect on this instance, which has bound '"
+					+ intended + "'");
+	}
+
+	/** Returns the keys of all bound records. */
+	public SortedMap<String, BoundKey> boundKeys() {
+		SortedMap<String, BoundKey> keys = new TreeMap<>();
+		for (Binding<?> binding : this.bindings.values()) {
+			SortedMap<String, @Nullable String> defaults = binding.defaults();
+			binding.effective().forEach((key, value) -> keys.put(key, new BoundKey(defaults.get(key), value)));
+		}
+		return keys;
+	}
+
 	@Override
 	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-		return type == ApplicationReadyEvent.class || type.getName().equals(REFRESH);
+		return type.getName().equals(REFRESH);
 	}
 
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		if (!(event instanceof ApplicationReadyEvent)) {
-			this.bindings.values().forEach(Binding::refresh);
-		}
-		else if (!this.bindings.isEmpty()) {
-			// Spring Boot accepts traffic when this returns. Doing so with the defaults
-			// could undo a kill switch.
-			this.starter.awaitValues();
-		}
+		this.bindings.values().forEach(Binding::refresh);
 	}
 
 	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE;
+	}
+
+	/**
+	 * The values of a key of a bound record.
+	 *
+	 * @param defaultValue its value without any cluster value, if it has one
+	 * @param value its effective value, if it has one
+	 */
+	public record BoundKey(@Nullable String defaultValue, @Nullable String value) {
 	}
 
 	private record Request(String prefix, Class<?> type) {

@@ -7,53 +7,39 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
+import io.gossip.boot.values.ValueSource.Literal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
-import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
-import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.origin.PropertySourceOrigin;
-import org.springframework.core.NestedExceptionUtils;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.convert.ConversionException;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.Resource;
 import org.springframework.util.ClassUtils;
-import org.springframework.validation.FieldError;
-import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
 import org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean;
 
 /** Creates a record from cluster values, which are only data, and the environment. */
-final class RecordBinder<T> {
-
-	private static final String SOURCE = "cluster values";
-
-	private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]");
+final class RecordBinder<T extends Record> {
 
 	/** With these types, whoever can set a value could load code or read files. */
 	private static final List<Class<?>> FORBIDDEN = List.of(Class.class, Resource.class, File.class, Path.class,
@@ -66,6 +52,8 @@ final class RecordBinder<T> {
 
 	private final ConfigurationPropertyName prefix;
 
+	private final String prefixLetters;
+
 	private final Class<T> type;
 
 	private final Validator[] validators;
@@ -73,30 +61,31 @@ final class RecordBinder<T> {
 	RecordBinder(ConfigurableEnvironment environment, String prefix, Class<T> type) {
 		this.environment = environment;
 		this.prefix = ConfigurationPropertyName.of(prefix);
+		this.prefixLetters = Spelling.lettersOf(prefix);
 		this.type = type;
 		this.validators = VALIDATION ? new Validator[] { BeanValidation.validator() } : new Validator[0];
 	}
 
 	/** Returns whether a key begins with the prefix, however it is spelled. */
 	boolean covers(String key) {
-		return lettersOf(key).startsWith(lettersOf(this.prefix));
+		return Spelling.beginsWith(key, this.prefixLetters);
 	}
 
-	private static String lettersOf(Object name) {
-		return SEPARATORS.matcher(name.toString()).replaceAll("").toLowerCase(Locale.ROOT);
+	/** Returns the keys of a record, with their values. */
+	SortedMap<String, @Nullable String> keysOf(Bound<T> bound) {
+		return RecordKeys.of(this.prefix.toString(), bound.settings());
 	}
 
 	/** Returns the record, or throws an exception if it would not be valid. */
 	Bound<T> bind(Map<String, String> values) {
-		Map<String, Object> literals = new TreeMap<>();
-		values.forEach((key, value) -> literals.put(key, new Literal(key, value)));
+		ValueSource source = new ValueSource(values);
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
-		ConfigurationPropertySources.from(new MapPropertySource(SOURCE, literals)).forEach(sources::add);
+		sources.add(source);
 		ConfigurationPropertySources.get(this.environment).forEach(sources::add);
 		PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(this.environment);
-		Binder binder = new Binder(sources,
-				(value) -> (value instanceof Literal literal) ? literal.text : placeholders.resolvePlaceholders(value));
-		DataOnly handler = new DataOnly(values.keySet());
+		Binder binder = new Binder(sources, (value) -> (value instanceof Literal literal) ? literal.text()
+				: placeholders.resolvePlaceholders(value));
+		DataOnly handler = new DataOnly(source);
 		T settings = binder.bindOrCreate(this.prefix, Bindable.of(this.type), handler);
 		Map<String, String> ineffective = new TreeMap<>();
 		for (String key : values.keySet()) {
@@ -107,70 +96,12 @@ final class RecordBinder<T> {
 							+ "', because it does not fit that type or another key takes precedence"));
 			}
 		}
-		return new Bound<>(settings, ineffective);
+		return new Bound<>(settings, handler.used, ineffective);
 	}
 
 	private static boolean isMeantFor(String key, ConfigurationPropertyName component) {
-		return lettersOf(key).equals(lettersOf(component))
-				|| component.isAncestorOf(ConfigurationPropertyName.adapt(key, '.'));
-	}
-
-	/** Returns those of some keys to which a failure points, in independent groups. */
-	static List<Fault> faultsOf(RuntimeException failure, Set<String> keys) {
-		if (!(failure instanceof BindException bind)) {
-			return List.of();
-		}
-		ConfigurationProperty property = bind.getProperty();
-		if (bind.getCause() instanceof ConversionException && property != null
-				&& property.getOrigin() instanceof PropertySourceOrigin origin
-				&& keys.contains(origin.getPropertyName())) {
-			return List.of(new Fault(Set.of(origin.getPropertyName()), reasonOf(failure)));
-		}
-		Map<ConfigurationPropertyName, String> places = new TreeMap<>();
-		if (bind.getCause() instanceof BindValidationException invalid) {
-			for (ObjectError error : invalid.getValidationErrors()) {
-				String field = (error instanceof FieldError known) ? "." + known.getField() : "";
-				places.merge(ConfigurationPropertyName.adapt(error.getObjectName() + field, '.'), describe(error),
-						(first, second) -> Stream.of(first, second).sorted().collect(Collectors.joining(", ")));
-			}
-		}
-		else {
-			places.put(bind.getName(), reasonOf(failure));
-		}
-		Map<String, ConfigurationPropertyName> names = new TreeMap<>();
-		keys.forEach((key) -> names.put(key, ConfigurationPropertyName.adapt(key, '.')));
-		List<Fault> faults = new ArrayList<>();
-		places.forEach((place, reason) -> {
-			Set<String> below = new TreeSet<>();
-			names.forEach((key, name) -> {
-				if (place.equals(name) || place.isAncestorOf(name)) {
-					below.add(key);
-				}
-			});
-			if (!below.isEmpty()) {
-				faults.add(new Fault(below, reason));
-			}
-		});
-		return faults;
-	}
-
-	private static String describe(ObjectError error) {
-		return ((error instanceof FieldError field) ? field.getField() + " " : "") + error.getDefaultMessage();
-	}
-
-	static String reasonOf(RuntimeException failure) {
-		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-		if (cause instanceof BindValidationException invalid) {
-			return String.join(", ",
-					invalid.getValidationErrors()
-						.getAllErrors()
-						.stream()
-						.map(RecordBinder::describe)
-						.sorted()
-						.toList());
-		}
-		return (cause instanceof NumberFormatException) ? "not a valid number"
-				: Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+		return Spelling.lettersOf(key).equals(Spelling.lettersOf(component))
+				|| component.isAncestorOf(ValueSource.nameOf(key));
 	}
 
 	@Override
@@ -182,41 +113,40 @@ final class RecordBinder<T> {
 	 * A valid record.
 	 *
 	 * @param settings the record
+	 * @param used the keys whose values have become part of it
 	 * @param ineffective the keys that were meant for a component but have not changed
 	 * it, with an explanation
 	 */
-	record Bound<T>(T settings, Map<String, String> ineffective) {
-	}
-
-	/** Keys of which at least one is invalid, for the given reason. */
-	record Fault(Set<String> keys, String reason) {
-	}
-
-	/** A cluster value, which is hidden from the resolver of placeholders. */
-	private record Literal(String key, String text) {
+	record Bound<T extends Record>(T settings, Set<String> used, Map<String, String> ineffective) {
 	}
 
 	/** Validates, keeps cluster values from forbidden types, and freezes collections. */
 	private final class DataOnly extends AbstractBindHandler {
 
-		private final List<ConfigurationPropertyName> names;
+		private final ValueSource source;
 
 		/** The keys whose values have become part of the record. */
 		private final Set<String> used = new HashSet<>();
 
 		private final Set<ConfigurationPropertyName> components = new HashSet<>();
 
-		private DataOnly(Set<String> keys) {
+		private DataOnly(ValueSource source) {
 			super(new ValidationBindHandler(RecordBinder.this.validators));
-			this.names = keys.stream().map((key) -> ConfigurationPropertyName.adapt(key, '.')).toList();
+			this.source = source;
 		}
 
 		@Override
 		public <V> @Nullable Bindable<V> onStart(ConfigurationPropertyName name, Bindable<V> target,
 				BindContext context) {
-			if (isForbidden(target.getType(), 0)
-					&& this.names.stream().anyMatch((each) -> name.equals(each) || name.isAncestorOf(each))) {
-				throw new IllegalArgumentException("a cluster value cannot set a " + target.getType());
+			boolean isSet = this.source.getConfigurationProperty(name) != null
+					|| this.source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT;
+			if (isSet && isForbidden(target.getType(), 0)) {
+				throw new Fault.UnfitValueException("a cluster value cannot set a " + target.getType());
+			}
+			if (Map.class.isAssignableFrom(target.getType().toClass())) {
+				Class<?> values = target.getType().asMap().getGeneric(1).toClass();
+				this.source.expectMap(name, RecordKeys.isPlain(values) && !Collection.class.isAssignableFrom(values)
+						&& !Map.class.isAssignableFrom(values));
 			}
 			if (RecordBinder.this.prefix.isParentOf(name)) {
 				this.components.add(name);
@@ -228,8 +158,8 @@ final class RecordBinder<T> {
 		@Override
 		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				@Nullable Object result) throws Exception {
-			if (result == null && this.names.contains(name)) {
-				throw new IllegalArgumentException("not a valid " + target.getType().toClass().getSimpleName());
+			if (result == null && this.source.getConfigurationProperty(name) != null) {
+				throw new Fault.UnfitValueException("not a valid " + target.getType().toClass().getSimpleName());
 			}
 			super.onFinish(name, target, context, result);
 		}
@@ -246,7 +176,7 @@ final class RecordBinder<T> {
 			Object bound = super.onSuccess(name, target, context, result);
 			ConfigurationProperty property = context.getConfigurationProperty();
 			if (property != null && property.getName().equals(name) && property.getValue() instanceof Literal literal) {
-				this.used.add(literal.key);
+				this.used.add(literal.key());
 			}
 			Class<?> declared = target.getType().toClass();
 			if (declared == List.class && bound instanceof List<?> list) {

@@ -1,4 +1,4 @@
-/** Typed configuration on top of the cluster values. */
+/** Typed configuration on top of the cluster values, and their table in the database. */
 @NullMarked
 package io.gossip.boot.values;
 

@@ -79,7 +79,8 @@ public final class TestNode {
 			"gossip.failure-detection.tolerated-pause=10m", "gossip.advanced.dissemination.gossip-interval=20ms",
 			"gossip.advanced.join.initial-retry-interval=50ms", "gossip.advanced.join.max-retry-interval=200ms",
 			"gossip.advanced.join.attempt-timeout=30s", "gossip.leave.timeout=30s", "gossip.leave.drain-delay=0",
-			"spring.main.banner-mode=off", "spring.main.log-startup-info=false", "spring.jmx.enabled=false" };
+			"gossip.values.store=memory", "spring.main.banner-mode=off", "spring.main.log-startup-info=false",
+			"spring.jmx.enabled=false" };
 
 	private TestNode() {
 	}

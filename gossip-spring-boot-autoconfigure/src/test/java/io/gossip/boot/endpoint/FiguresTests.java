@@ -425,7 +425,8 @@ class FiguresTests {
 	private void start(int size, SimulationBuilder builder) {
 		this.world = builder.nodes(size).seedNodes(2).build();
 		this.applications = new SimulatedApplications(this.world);
-		this.context = this.applications.start(Monitored.class, "--management.endpoints.web.exposure.include=gossip");
+		this.context = this.applications.start(Monitored.class,
+				"--management.endpoints.web.exposure.include=gossip,gossipvalues");
 		this.registry = this.context.getBean(MeterRegistry.class);
 		this.context.getBeansOfType(MeterBinder.class).values().forEach((binder) -> binder.bindTo(this.registry));
 		for (int i = 1; i < size; i++) {

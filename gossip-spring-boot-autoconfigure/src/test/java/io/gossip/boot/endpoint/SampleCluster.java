@@ -106,7 +106,7 @@ final class SampleCluster {
 		cluster.event("Joined", Math.min(3, size - 1), 14_000, null, null);
 		cluster.event("Updated", 1, 3000, null, "draining");
 		cluster.values
-			.add(new ValueDescriptor("new-checkout", "on", cluster.members.get(1).name(), NOW.minusSeconds(70)));
+			.add(new ValueDescriptor("new-checkout", "on", cluster.members.get(1).name(), null, NOW.minusSeconds(70)));
 		return cluster.describe(0);
 	}
 

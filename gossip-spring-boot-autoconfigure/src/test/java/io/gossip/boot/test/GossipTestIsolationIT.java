@@ -10,6 +10,7 @@ import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,7 @@ class GossipTestIsolationIT {
 		@Test
 		void hasNoPartInTheStateOfTheApplication(@Autowired GossipConfig config) {
 			assertThat(config.find(Settings.STATE_DIRECTORY).orElse(null)).isNull();
+			assertThat(config.get(Settings.VALUES_STORE)).isEqualTo(ValueStorage.MEMORY);
 		}
 
 		@Test

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterValues;
+import io.gossip.GossipCluster;
 import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.endpoint.GossipEndpointAutoConfiguration;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -50,6 +54,67 @@ class ReadinessWithValuesTests {
 			.containsExactly(new Checkout(true));
 		// The test lets another ten seconds pass after each start.
 		assertThat(this.world.now().minus(start)).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(31));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Injecting.class, UsingTheCluster.class })
+	void anApplicationThatReadsTheValuesItselfWaitsToo(Class<? extends Reader> application) {
+		Partition cut = cut();
+		this.world.node(0).gossipNode().services().newTaskQueue().schedule(Duration.ofSeconds(10), cut::heal);
+		assertThat(this.applications.start(application).getBean(application).whenReady).containsExactly("false");
+	}
+
+	@Test
+	void theEndpointAloneCausesNoWait() {
+		cut();
+		Duration start = this.world.now();
+		this.applications.start(Exposing.class, "--management.endpoints.web.exposure.include=*");
+		assertThat(this.world.now().minus(start)).isLessThan(Duration.ofSeconds(15));
+	}
+
+	@Test
+	void aSoleSeedDoesNotWait() {
+		assertThat(this.applications.start(Injecting.class).getBean(Injecting.class).whenReady)
+			.containsExactly("unset");
+		assertThat(this.world.now()).isLessThan(Duration.ofSeconds(11));
+	}
+
+	@ImportAutoConfiguration({ GossipValuesAutoConfiguration.class, GossipEndpointAutoConfiguration.class })
+	static class Exposing {
+
+	}
+
+	static class Reader {
+
+		final List<String> whenReady = new ArrayList<>();
+
+		private final ClusterValues values;
+
+		Reader(ClusterValues values) {
+			this.values = values;
+		}
+
+		@EventListener
+		void on(AvailabilityChangeEvent<ReadinessState> event) {
+			this.whenReady.add(this.values.get("checkout.enabled").orElse("unset"));
+		}
+
+	}
+
+	static class Injecting extends Reader {
+
+		Injecting(ClusterValues values) {
+			super(values);
+		}
+
+	}
+
+	static class UsingTheCluster extends Reader {
+
+		UsingTheCluster(GossipCluster cluster) {
+			super(cluster.values());
+		}
+
 	}
 
 	record Checkout(@DefaultValue("true") boolean enabled) {

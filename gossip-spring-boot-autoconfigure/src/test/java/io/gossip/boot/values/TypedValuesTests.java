@@ -3,6 +3,7 @@ package io.gossip.boot.values;
 import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -216,6 +217,52 @@ class TypedValuesTests {
 	}
 
 	@Test
+	void eachTenantOfAMapGetsExactlyItsOwnValue() {
+		ConfigurableApplicationContext context = this.applications.start(Typed.class, "--tenants.limits.org42=1",
+				"--tenants.limits.mller=1");
+		Supplier<Tenants> tenants = context.getBean(TypedValues.class).bind("tenants", Tenants.class);
+		Map<String, Integer> limits = new HashMap<>();
+		for (String tenant : List.of("org:42", "org-42", "org_42", "Org42", "org 42", "müller", "-100", "a@b.org",
+				"/api/orders", "$1", "東京")) {
+			limits.put(tenant, limits.size() + 2);
+			context.getBean(ClusterValues.class).put("tenants.limits." + tenant, limits.get(tenant).toString());
+		}
+		limits.putAll(Map.of("org42", 1, "mller", 1));
+		assertThat(tenants.get().limits()).isEqualTo(limits);
+		assertThat(warnings(context)).isEmpty();
+	}
+
+	@Test
+	void anEntryOfAMapOfRecordsKeepsTheDefaultsOfItsOtherComponents() {
+		ConfigurableApplicationContext context = this.applications.start(Typed.class, "--quotas.ranges.org-42.step=3",
+				"--quotas.ranges[org:42].step=4", "--quotas.ranges.org7.step=5");
+		Supplier<Quotas> quotas = context.getBean(TypedValues.class).bind("quotas", Quotas.class);
+		Map.of("org-42.from", "1", "org-42.to", "2", "org:42.from", "6", "org:42.to", "7", "org-7.step", "8")
+			.forEach((key, value) -> context.getBean(ClusterValues.class).put("quotas.ranges." + key, value));
+		assertThat(quotas.get().ranges()).isEqualTo(Map.of("org-42", new Range(1, 2, 3), "org:42", new Range(6, 7, 4),
+				"org7", new Range(null, null, 5), "org-7", new Range(null, null, 8)));
+	}
+
+	@Test
+	void valuesThatAConstructorRejectsAreFoundByBisection() {
+		IntStream.range(100, 260).forEach((i) -> this.values.put("budgets.limits.t" + i, (i % 100 == 30) ? "-1" : "1"));
+		Budgets.CREATED.set(0);
+		assertThat(this.one.getBean(TypedValues.class).bind("budgets", Budgets.class).get().limits()).hasSize(158)
+			.doesNotContainKeys("t130", "t230");
+		assertThat(Budgets.CREATED).hasValueLessThan(50);
+	}
+
+	@Test
+	void keysThatAreValidOnlyTogetherSurviveTheBisection() {
+		IntStream.range(0, 20).forEach((i) -> this.values.put("budgets.limits.t" + i, (i == 7) ? "-1" : "1"));
+		this.values.put("budgets.from", "1");
+		this.values.put("budgets.to", "2");
+		Budgets budgets = this.one.getBean(TypedValues.class).bind("budgets", Budgets.class).get();
+		assertThat(budgets).extracting(Budgets::from, Budgets::to).containsExactly(1, 2);
+		assertThat(budgets.limits()).hasSize(19);
+	}
+
+	@Test
 	void aListenerFindsTheChangeInTheRecord() {
 		List<Integer> limits = new ArrayList<>();
 		this.values.subscribe((change) -> limits.add(this.checkout.get().limit()));
@@ -252,6 +299,18 @@ class TypedValuesTests {
 
 		Tenants {
 			CREATED.incrementAndGet();
+		}
+
+	}
+
+	record Budgets(Integer from, Map<String, Integer> limits, Integer to) {
+
+		static final AtomicInteger CREATED = new AtomicInteger();
+
+		Budgets {
+			CREATED.incrementAndGet();
+			Assert.isTrue((from == null) == (to == null), "a range needs both ends");
+			Assert.isTrue(limits == null || !limits.containsValue(-1), "a limit must not be negative");
 		}
 
 	}

@@ -67,7 +67,8 @@ const owners = ({ ownership: { keys, ineligibleReason }, named }) => keys.length
 const values = ({ values, time }) => values.length > 0 && [
 	html('h2', {}, 'Who set what'),
 	html('ul', {}, values.slice(0, MAX_LISTED).map((value) => html('li', {},
-		html('div', {}, html('b', {}, value.key), ` = ${value.value}`, html('small', {}, `set by ${value.writer}`)),
+		html('div', {}, html('b', {}, value.key), ` = ${value.value}`,
+			html('small', {}, `set by ${value.user ? `${value.user} on ` : ''}${value.writer}`)),
 		html('time', { title: value.time }, ago(Date.parse(time) - Date.parse(value.time))))))
 ];
 

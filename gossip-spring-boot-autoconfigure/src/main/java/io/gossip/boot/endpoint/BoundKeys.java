@@ -1,0 +1,52 @@
+package io.gossip.boot.endpoint;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.gossip.boot.values.ClusterTypedValues.BoundKey;
+import io.gossip.spi.Formats;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+
+/**
+ * Describes the keys of the bound records. Their defaults are the application's own
+ * properties, so whatever looks like a secret is masked.
+ */
+final class BoundKeys {
+
+	private final Sanitizer sanitizer;
+
+	BoundKeys(List<SanitizingFunction> ofApplication) {
+		List<SanitizingFunction> functions = new ArrayList<>(ofApplication);
+		functions.add(SanitizingFunction.sanitizeValue().ifLikelySensitive().ifValueStringMatches("(?s).*://[^/]*@.*"));
+		this.sanitizer = new Sanitizer(functions);
+	}
+
+	Map<String, Map<String, String>> describe(Map<String, BoundKey> keys) {
+		Map<String, Map<String, String>> all = new LinkedHashMap<>();
+		keys.forEach((key, bound) -> {
+			Map<String, String> texts = new LinkedHashMap<>();
+			add(texts, "default", key, bound.defaultValue());
+			add(texts, "value", key, bound.value());
+			all.put(key, texts);
+		});
+		return all;
+	}
+
+	private void add(Map<String, String> texts, String name, String key, @Nullable String text) {
+		// A switch such as password-reset-enabled is no secret.
+		if ("true".equals(text) || "false".equals(text)) {
+			texts.put(name, text);
+		}
+		else if (text != null) {
+			String masked = Formats.labels(Map.of(key, text)).get(key);
+			texts.put(name, String.valueOf(this.sanitizer.sanitize(new SanitizableData(null, key, masked), true)));
+		}
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.gossip.boot.values;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import io.gossip.spi.Formats;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.bind.Name;
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Lists the keys of a bound record, each with its value as an operator would set it. */
+final class RecordKeys {
+
+	/** Ends the walk through a type that contains itself. */
+	private static final int MAX_DEPTH = 8;
+
+	private final SortedMap<String, @Nullable String> texts = new TreeMap<>();
+
+	/** The types of the absent objects that are being listed. */
+	private final List<Class<?>> absent = new ArrayList<>();
+
+	private RecordKeys() {
+	}
+
+	static SortedMap<String, @Nullable String> of(String prefix, Object settings) {
+		RecordKeys keys = new RecordKeys();
+		keys.add(prefix, settings.getClass(), settings, 0);
+		return keys.texts;
+	}
+
+	/** Returns whether a type has no keys of its own, unless it is a map or a list. */
+	static boolean isPlain(Class<?> type) {
+		return BeanUtils.isSimpleValueType(type) || type.getName().startsWith("java.")
+				|| type.getName().startsWith("org.springframework.util.");
+	}
+
+	private void add(String key, Class<?> declared, @Nullable Object value, int depth) {
+		if (depth > MAX_DEPTH) {
+			return;
+		}
+		Class<?> type = (value != null) ? value.getClass() : declared;
+		if (value instanceof Optional<?> optional) {
+			add(key, Object.class, optional.orElse(null), depth);
+		}
+		else if (value instanceof Map<?, ?> map && !map.isEmpty()) {
+			map.forEach((name, entry) -> add(key + "." + Formats.settingValue(name), Object.class, entry, depth + 1));
+		}
+		else if (value instanceof Collection<?> || (value != null && type.isArray())) {
+			addAll(key, (value instanceof Collection<?> all) ? all.toArray() : ObjectUtils.toObjectArray(value), depth);
+		}
+		else if (isPlain(type) || type.isArray() || value instanceof Map) {
+			this.texts.put(key, (value == null || value instanceof Map) ? null : Formats.settingValue(value));
+		}
+		else if (value != null) {
+			addFields(key, type, value, depth);
+		}
+		else if (!this.absent.contains(type)) {
+			this.absent.add(type);
+			addFields(key, type, null, depth);
+			this.absent.remove(type);
+		}
+	}
+
+	private void addAll(String key, @Nullable Object[] elements, int depth) {
+		List<Object> present = Arrays.stream(elements).filter(Objects::nonNull).toList();
+		if (present.stream().allMatch((each) -> isPlain(each.getClass()) && !(each instanceof Map))) {
+			this.texts.put(key, Formats.settingValue(present.stream().map(Formats::settingValue).toList()));
+			return;
+		}
+		for (int i = 0; i < elements.length; i++) {
+			add(key + "[" + i + "]", Object.class, elements[i], depth + 1);
+		}
+	}
+
+	/** An object's own text is never used, because it may contain a secret. */
+	private void addFields(String key, Class<?> type, @Nullable Object value, int depth) {
+		ReflectionUtils.doWithFields(type,
+				(field) -> add(key + "." + nameOf(field), field.getType(),
+						(value != null) ? ReflectionUtils.getField(field, value) : null, depth + 1),
+				(field) -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()
+						&& field.trySetAccessible());
+	}
+
+	private static String nameOf(Field field) {
+		Name name = field.getAnnotation(Name.class);
+		return DataObjectPropertyName.toDashedForm((name != null) ? name.value() : field.getName());
+	}
+
+}

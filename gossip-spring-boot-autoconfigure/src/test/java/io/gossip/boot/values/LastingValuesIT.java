@@ -1,0 +1,104 @@
+package io.gossip.boot.values;
+
+import java.net.http.HttpResponse;
+import java.util.Map;
+
+import io.gossip.ClusterValues;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.testing.TemporaryHome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/** Where an application saves its values, and what it does if they would not last. */
+@ExtendWith(OutputCaptureExtension.class)
+class LastingValuesIT {
+
+	private static final String FILE = "--gossip.values.store=file";
+
+	private static final String DEPLOYED = "--spring.main.cloud-platform=kubernetes";
+
+	private static Map<String, String> valuesAfterStart(String... arguments) {
+		try (ConfigurableApplicationContext context = TestNode.run(Object.class, arguments)) {
+			return context.getBean(ClusterValues.class).all();
+		}
+	}
+
+	@Test
+	void twoEnvironmentsOnOneHostNeverGetEachOthersValues() {
+		String profiles = "--spring.profiles.active=eu,staging";
+		try (ConfigurableApplicationContext context = TestNode.run(Object.class, FILE, profiles)) {
+			context.getBean(ClusterValues.class).put("sms", "off");
+		}
+		assertThat(valuesAfterStart(FILE, "--spring.profiles.active=eu,live")).isEmpty();
+		for (String other : new String[] { "--server.port=8081", "--management.server.port=9000",
+				"--spring.application.name=other", "--gossip.cluster=other" }) {
+			assertThat(valuesAfterStart(FILE, profiles, other)).as(other).isEmpty();
+		}
+		assertThat(valuesAfterStart(FILE, "--spring.profiles.active=staging,eu", "--server.port=8080",
+				"--gossip.seeds=localhost:1", "--gossip.enabled=false"))
+			.containsEntry("sms", "off");
+	}
+
+	@Test
+	void aDeployedContainerThatAcceptsWritesAndWouldLoseThemDoesNotStart(CapturedOutput output) {
+		assertThatException()
+			.isThrownBy(() -> TestNode.web(Notifications.class, FILE, DEPLOYED, Notifications.EXPOSED,
+					Notifications.WRITABLE, "--spring.main.lazy-initialization=true"))
+			.withRootCauseInstanceOf(InvalidSettingException.class);
+		assertThat(output).contains("APPLICATION FAILED TO START", "gossip.values.store=jdbc",
+				"gossip.node.state-directory", "gossip.values.store=memory");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--gossip.values.store=memory " + DEPLOYED, FILE + " --spring.main.cloud-platform=none",
+			FILE + " --gossip.node.state-directory=${user.home}/state " + DEPLOYED,
+			FILE + " --gossip.node.state-directory=${user.home}/state --gossip.enabled=false " + DEPLOYED })
+	void eachOfTheChoicesLetsItStartAndConfirmAChange(String choice) {
+		String[] arguments = (choice + " " + Notifications.EXPOSED + " " + Notifications.WRITABLE).split(" ");
+		try (ConfigurableApplicationContext context = TestNode.web(Notifications.class, arguments)) {
+			TestNode.await("the confirmation", () -> switchOff(context).statusCode() == 204);
+			assertThat(TestNode.relevantWarnings(context)).noneMatch((warning) -> warning.contains("cluster values"));
+		}
+	}
+
+	@Test
+	void aPutInAContainerWarnsOnceThatItsValueWillNotLast(CapturedOutput output) {
+		try (ConfigurableApplicationContext context = TestNode.web(Notifications.class, FILE, DEPLOYED,
+				Notifications.EXPOSED)) {
+			assertThat(TestNode.relevantWarnings(context)).isEmpty();
+			context.getBean(ClusterValues.class).put("sms", "off");
+			context.getBean(ClusterValues.class).put("mail", "off");
+			assertThat(TestNode.relevantWarnings(context)).singleElement()
+				.asString()
+				.contains("lost when all instances");
+			assertThat(output.getAll()).containsOnlyOnce("lost when all instances");
+		}
+	}
+
+	@Test
+	void aChangeThatCannotBeSavedAppliesButIsAnsweredWith202() {
+		System.setProperty("user.home", TemporaryHome.path().resolve("missing").toString());
+		try (ConfigurableApplicationContext context = TestNode.web(Notifications.class, FILE, Notifications.EXPOSED,
+				Notifications.WRITABLE)) {
+			assertThat(switchOff(context).statusCode()).isEqualTo(202);
+			TestNode.await("the reason", () -> switchOff(context).body().contains("the home directory does not exist"));
+			assertThat(context.getBean(Notifications.class).settings.get().smsEnabled()).isFalse();
+		}
+	}
+
+	private static HttpResponse<String> switchOff(ConfigurableApplicationContext context) {
+		return Notifications.request(context.getEnvironment().getProperty("local.server.port"), "POST",
+				"/notify.sms-enabled", "{'value': false}");
+	}
+
+}

@@ -1,0 +1,93 @@
+package io.gossip.boot.values;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.revocation.PostgresServer;
+import io.gossip.testing.Eventually;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Tag("system")
+@ExtendWith(OutputCaptureExtension.class)
+class PostgresValuesIT extends ValuesServerContract {
+
+	private static PostgresServer server;
+
+	@BeforeAll
+	static void startServer() throws IOException {
+		server = PostgresServer.start();
+	}
+
+	@AfterAll
+	static void stopServer() throws IOException {
+		server.close();
+	}
+
+	@Override
+	String url() {
+		return server.url();
+	}
+
+	@Override
+	String tableLock() {
+		return "LOCK TABLE gossip_values";
+	}
+
+	@Override
+	String readOnlyUrl() {
+		return url() + "&options=-c%20default_transaction_read_only=on";
+	}
+
+	@Test
+	void anOutageBlocksNeitherAChangeNorANewMemberAndTheTableCatchesUp() {
+		ConfigurableApplicationContext one = start();
+		save(one, "sms", "on");
+		server.kill();
+		try {
+			assertThat(change(one, "sms", "off")).isNotNull();
+			awaitWarning(one, "are unsaved");
+			assertThat(whenReady(start(TestNode.seed(one)))).isEqualTo(Map.of("sms", "off"));
+		}
+		finally {
+			server.restart();
+		}
+		awaitNoWarning(one);
+		assertThat(whenReady(start())).isEqualTo(Map.of("sms", "off"));
+	}
+
+	@Test
+	void anInstanceThatStartsAloneDuringAnOutageWaitsUntilTheJoinTimeout(CapturedOutput output) throws Exception {
+		save(start(), "sms", "off");
+		stopAll();
+		CompletableFuture<ConfigurableApplicationContext> patient;
+		ConfigurableApplicationContext impatient;
+		server.kill();
+		try {
+			impatient = start("--gossip.join.timeout=100ms");
+			assertThat(whenReady(impatient)).isEmpty();
+			awaitWarning(impatient, "cannot read the cluster values from the table gossip_values");
+			patient = CompletableFuture.supplyAsync(() -> start("--gossip.node.name=patient"));
+			TestNode.await("its failed read", () -> output.getAll().contains("'patient': This node cannot read"));
+			assertThat(patient).isNotDone();
+		}
+		finally {
+			server.restart();
+		}
+		assertThat(whenReady(Eventually.result(patient))).containsEntry("sms", "off");
+		awaitNoWarning(impatient);
+		assertThat(values(impatient).get("sms")).contains("off");
+	}
+
+}
