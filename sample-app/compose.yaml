@@ -6,18 +6,22 @@
 #
 # Compose reads the key from that file, which git ignores, so later commands work in any shell.
 # Open http://localhost:8080/actuator/gossip to see the cluster.
+# Feature flags survive `docker compose down`, unless you add `--volumes`.
 name: shop
 
 x-gossip: &gossip
   GOSSIP_CLUSTER: ${COMPOSE_PROJECT_NAME}
   GOSSIP_SEEDS: gossip
   GOSSIP_SECURITY_KEY: ${GOSSIP_KEY:?create sample-app/.env as shown at the top of compose.yaml}
+  # Feature flags are saved on a volume that all containers share, because a container's own file system does not last.
+  GOSSIP_NODE_STATEDIRECTORY: /var/lib/gossip
 
 x-member: &member
   image: eclipse-temurin:17-jre
   command: java -XX:+ExitOnOutOfMemoryError -jar /app.jar
   volumes:
     - ./target/sample-app.jar:/app.jar:ro
+    - gossip-state:/var/lib/gossip
   # A JVM that has run out of memory exits, because it might keep serving without its gossip node.
   restart: on-failure
   # With the default of 10 s, Docker may kill the instance before it has left the cluster.
@@ -43,3 +47,6 @@ services:
       SPRING_APPLICATION_NAME: storefront
     ports:
       - 127.0.0.1:8080:8080
+
+volumes:
+  gossip-state:

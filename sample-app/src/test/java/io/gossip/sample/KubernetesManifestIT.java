@@ -49,10 +49,12 @@ class KubernetesManifestIT {
 			kubectl("create", "namespace", "shop").run();
 			kubectl("label", "namespace", "shop", "pod-security.kubernetes.io/warn=restricted").run();
 
-			assertThat(apply(MANIFEST).run()).contains("deployment.apps/storefront created (server dry run)");
+			assertThat(apply(MANIFEST).run()).contains("statefulset.apps/quotes created (server dry run)",
+					"statefulset.apps/storefront created (server dry run)");
 
 			assertRefused("runAsNonRoot: true", "runAsNonRoot: false", "would violate PodSecurity");
 			assertRefused("startupProbe:", "startProbe:", "unknown field");
+			assertRefused("accessModes:", "accessMode:", "volumeClaimTemplates[0].spec.accessMode");
 		}
 	}
 
