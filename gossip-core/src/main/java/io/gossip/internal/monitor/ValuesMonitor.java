@@ -21,8 +21,9 @@ public record ValuesMonitor(Warnings warnings, IntSupplier percentFull) implemen
 	public void onValue(ClusterValueChanged change) {
 		int percent = this.percentFull.getAsInt();
 		if (percent >= MIN_PERCENT) {
-			this.warnings.raise(Warning.VALUES_NEARLY_FULL, "The cluster values take " + percent
-					+ " % of their 64 KB. At 100 %, new keys are refused. Remove some, or keep such data in a database.");
+			this.warnings.raise(Warning.VALUES_NEARLY_FULL,
+					"The cluster values take " + percent + " % of their 64 KB. At 100 %, new keys are refused. Remove"
+							+ " some, or keep such data in a database.");
 		}
 		else {
 			this.warnings.clear(Warning.VALUES_NEARLY_FULL);

@@ -58,9 +58,10 @@ record ValueExchange(ValueStore store, Scheduler scheduler, Warnings warnings) {
 	private ValueMerge merge(List<byte[]> own, List<byte[]> stored) {
 		List<byte[]> valid = stored.stream().filter(Values::isRestorable).toList();
 		if (valid.size() < stored.size()) {
-			this.warnings.raise(Warning.STATE_UNUSABLE, this.store.toString(), "This node ignores "
-					+ (stored.size() - valid.size()) + " of the entries in " + this.store
-					+ ", because they are invalid. Delete those that were written by hand, and set their values through the library.");
+			this.warnings.raise(Warning.STATE_UNUSABLE, this.store.toString(),
+					"This node ignores " + (stored.size() - valid.size()) + " of the entries in " + this.store
+							+ ", because they are invalid. Delete those that were written by hand,"
+							+ " and set their values through the library.");
 		}
 		return ValueMerge.of(own, valid, this.scheduler.now());
 	}

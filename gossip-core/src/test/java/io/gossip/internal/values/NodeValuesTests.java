@@ -124,7 +124,8 @@ class NodeValuesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ops (night), ops (night)", "'a\nb', a b", "山田, 山田",
-			"a-very-long-name.of-a-service-account@subdomain.example.org, a-very-long-name.of-a-service-account@subdomain.exampl" })
+			"a-very-long-name.of-a-service-account@subdomain.example.org,"
+					+ " a-very-long-name.of-a-service-account@subdomain.exampl" })
 	void anyUserFitsNextToTheWriter(String user, String shown) {
 		this.one.services().changeValue("sms", "off", user);
 		this.world.run(Duration.ofSeconds(1));

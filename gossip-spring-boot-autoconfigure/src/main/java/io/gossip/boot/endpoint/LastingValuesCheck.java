@@ -22,7 +22,8 @@ final class LastingValuesCheck {
 			throw new InvalidSettingException(Settings.VALUES_STORE.name(), "'file' without a state directory",
 					"must name a place that outlasts this container, because the endpoint gossipvalues accepts changes."
 							+ " Set gossip.values.store=jdbc to save them in the database, or put"
-							+ " gossip.node.state-directory on a persistent volume. If another service saves the values,"
+							+ " gossip.node.state-directory on a persistent volume. If"
+							+ " another service saves the values,"
 							+ " or they need not last, set gossip.values.store=memory");
 		}
 	}
