@@ -1,1 +1,1 @@
-# docs: store: jdbc
+# docs: when-unconfirmed: serve

@@ -9,6 +9,8 @@ import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.internal.runtime.SimulatedHosts.named;
 import static io.gossip.testing.TestNodes.addressOf;
@@ -126,6 +128,26 @@ class ManySeedsTests {
 
 		assertThat(node.awaitJoined(Duration.ofSeconds(2))).isTrue();
 		assertThat(node.cluster().view().size()).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aReplacedSeedBeginsWithTheValuesOnlyIfItHasASecondOptionalOne(boolean hasSecond) {
+		Node host = this.hosts.host();
+		this.seeds.add(host.address().toString());
+		GossipNode old = this.hosts.started(host, named("old"), () -> this.seeds);
+		GossipNode other = this.hosts.joined("other", old);
+		other.cluster().values().put("sms-enabled", "false");
+		if (hasSecond) {
+			this.seeds.add("optional:" + addressOf(other));
+		}
+		old.close();
+		this.hosts.run(Duration.ofMillis(10_500));
+
+		GossipNode replacement = this.hosts.started(host, named("new"), () -> this.seeds);
+		replacement.services().awaitValues();
+
+		assertThat(replacement.cluster().values().get("sms-enabled").isPresent()).isEqualTo(hasSecond);
 	}
 
 	@Test

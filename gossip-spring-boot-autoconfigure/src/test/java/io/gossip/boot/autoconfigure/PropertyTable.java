@@ -69,7 +69,8 @@ final class PropertyTable {
 			List.of("Joining, failure detection and leaving", "gossip.join.", "gossip.failure-detection.",
 					"gossip.leave."),
 			List.of("Ownership", "gossip.ownership."), List.of("Security", "gossip.security."),
-			List.of("Discovery, caches and gauges", "gossip.discovery.", "gossip.cache.", "gossip.gauges."),
+			List.of("Discovery, caches, flags and gauges", "gossip.discovery.", "gossip.cache.", "gossip.values.store",
+					"gossip.values.", "gossip.gauges."),
 			List.of("Revocation", "gossip.revocation.store", "gossip.revocation."),
 			List.of("Health and endpoints", "gossip.health.", "gossip.sentinels", "gossip.endpoint.", "management."),
 			List.of("Tests", "gossip.test."));

@@ -1,7 +1,10 @@
 package orders;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
@@ -39,6 +42,8 @@ class Sharing {
 	void bind(TypedValues typedValues) {
 		// docs: typedValues.bind(
 	}
+
+	// docs: record SearchRollout
 
 	@Bean
 	Queue<Order> orders() {

@@ -1,0 +1,1 @@
+# docs: values/schema.sql
