@@ -258,7 +258,7 @@ public final class NodeRuntime {
 		NodeRun current = this.run;
 		if (current != null) {
 			this.calls.checkMayBlock();
-			this.scheduler.awaitQuietly(current.savedValues.known(), this.config.get(Settings.JOIN_TIMEOUT)
+			this.scheduler.awaitQuietly(current.savedValues.expect(), this.config.get(Settings.JOIN_TIMEOUT)
 				.minusNanos(this.scheduler.nanoTime() - current.startedNanos));
 			this.components.values().awaitDerivations();
 		}

@@ -73,6 +73,8 @@ public final class SavedValues {
 	/** The values of the engine, or null until the run is open. */
 	private @Nullable Values values;
 
+	private volatile boolean isAwaited;
+
 	private boolean hasWritten;
 
 	public SavedValues(ValueSites sites, GossipConfig config, Node node, Scheduler scheduler, Warnings warnings,
@@ -113,9 +115,11 @@ public final class SavedValues {
 		}
 	}
 
+	/** Members that have no values either cannot stand in for the database. */
 	private boolean awaitsDatabase() {
 		return this.savers.stream().anyMatch((saver) -> saver.kind == StoreKind.DATABASE && !saver.isRead())
-				&& !(this.node.hasSnapshot() && this.node.view().members().stream().anyMatch(this::isOtherAndReady));
+				&& !(this.node.hasSnapshot() && Objects.requireNonNull(this.values).revision() != 0
+						&& this.node.view().members().stream().anyMatch(this::isOtherAndReady));
 	}
 
 	/** A member that is still starting may be waiting for the database itself. */
@@ -124,10 +128,11 @@ public final class SavedValues {
 	}
 
 	/**
-	 * Completes when the node has the cluster's values, or will never get them. Any
-	 * thread may call this method.
+	 * Notes that the application needs the values. Any thread may call this method.
+	 * @return completes when the node has the cluster's values, or will never get them
 	 */
-	public CompletableFuture<Void> known() {
+	public CompletableFuture<Void> expect() {
+		this.isAwaited = true;
 		return this.known;
 	}
 
@@ -140,19 +145,24 @@ public final class SavedValues {
 		if (!this.isLasting) {
 			this.warnings.raise(Warning.VALUES_NOT_LASTING, NOT_LASTING);
 		}
-		// With a database, the state directory may well be temporary, so it does not
-		// count.
-		boolean hasDatabase = this.savers.stream().anyMatch((saver) -> saver.kind == StoreKind.DATABASE);
 		CompletableFuture<Optional<String>> all = CompletableFuture
 			.completedFuture(this.isLasting ? Optional.empty() : Optional.of(NOT_LASTING));
 		for (ValueSaver saver : this.savers) {
 			CompletableFuture<Optional<String>> one = saver.saveNow();
-			if (!hasDatabase || saver.kind == StoreKind.DATABASE) {
+			if (isDecisive(saver)) {
 				all = all.thenCombine(one,
 						(earlier, problem) -> earlier.or(() -> problem.map((text) -> unsaved(saver, text))));
 			}
 		}
 		return all;
+	}
+
+	/**
+	 * Beside a database, a file may well be temporary, and so does not count as saved.
+	 */
+	private boolean isDecisive(ValueSaver saver) {
+		return saver.kind == StoreKind.DATABASE
+				|| this.savers.stream().noneMatch((each) -> each.kind == StoreKind.DATABASE);
 	}
 
 	/** Writes the files again, because somebody has deleted them. */
@@ -170,7 +180,7 @@ public final class SavedValues {
 
 	/** An unwritable home is common, and matters only to a node that changes values. */
 	private boolean mattersIfUnsaved(ValueSaver saver) {
-		return saver.kind != StoreKind.HOME_FILE || this.hasWritten;
+		return saver.kind != StoreKind.HOME_FILE || (this.hasWritten && isDecisive(saver));
 	}
 
 	/** Begins the last save. */
@@ -256,7 +266,7 @@ public final class SavedValues {
 
 		/** Returns the warning about a problem, or null if nothing is at stake. */
 		private @Nullable String describe(ValueSaver saver, String problem) {
-			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || awaitsDatabase())) {
+			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || SavedValues.this.isAwaited)) {
 				return "This node cannot read the cluster values from " + saver + ": " + problem
 						+ ". Until it can, it has only those that other members know, and changes are unsaved.";
 			}

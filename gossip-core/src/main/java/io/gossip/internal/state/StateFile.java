@@ -128,7 +128,7 @@ public final class StateFile {
 	 * contains part of the node's name, so that people recognize it, and the identity of
 	 * the node, which makes it unique.
 	 */
-	static String fileName(String cluster, String name) {
+	private static String fileName(String cluster, String name) {
 		return fileName(name, NodeId.ofName(cluster, name));
 	}
 
@@ -200,7 +200,8 @@ public final class StateFile {
 	record Entries(ChecksummedFile file, String title, Predicate<byte[]> isValid) {
 
 		static Entries ofValues(Path directory, String base) {
-			return new Entries(new ChecksummedFile(directory.resolve(base + ".values"), MAX_ENTRIES_BYTES),
+			return new Entries(
+					new ChecksummedFile(directory.toAbsolutePath().resolve(base + ".values"), MAX_ENTRIES_BYTES),
 					"gossip cluster values 1", Values::isRestorable);
 		}
 

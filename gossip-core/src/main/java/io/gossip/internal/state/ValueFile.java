@@ -7,13 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
+import io.gossip.internal.support.ChecksummedFile;
 import io.gossip.internal.support.OwnerOnly;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
@@ -38,9 +42,9 @@ final class ValueFile implements ValueStore {
 
 	private final Warnings warnings;
 
-	ValueFile(Path directory, String base, StoreKind kind, Warnings warnings) {
-		this.directory = directory.toAbsolutePath();
-		this.entries = StateFile.Entries.ofValues(this.directory, base);
+	ValueFile(StateFile.Entries entries, StoreKind kind, Warnings warnings) {
+		this.directory = Objects.requireNonNull(entries.file().path().getParent());
+		this.entries = entries;
 		this.kind = kind;
 		this.warnings = warnings;
 	}
@@ -49,21 +53,32 @@ final class ValueFile implements ValueStore {
 		return this.entries.file().path();
 	}
 
+	/** Also reads the files of this user that another user id has set aside. */
 	@Override
 	public Saved read() throws IOException {
 		if (!Files.isDirectory(this.directory)) {
 			return Saved.NONE;
 		}
+		List<Saved> all = new ArrayList<>(List.of(read(this.entries)));
+		for (ChecksummedFile copy : this.entries.file().readableCopies()) {
+			all.add(read(new StateFile.Entries(copy, this.entries.title(), this.entries.isValid())));
+		}
+		return new Saved(all.stream().flatMap((saved) -> saved.entries().stream()).toList(),
+				Collections.max(all.stream().map(Saved::time).toList()));
+	}
+
+	private Saved read(StateFile.Entries source) throws IOException {
+		Path path = source.file().path();
 		try {
-			List<byte[]> found = this.entries.read();
-			return found.isEmpty() ? Saved.NONE : new Saved(found, Files.getLastModifiedTime(path()).toInstant());
+			List<byte[]> found = source.read();
+			return found.isEmpty() ? Saved.NONE : new Saved(found, Files.getLastModifiedTime(path).toInstant());
 		}
 		catch (IOException ex) {
-			if (!Files.notExists(path(), LinkOption.NOFOLLOW_LINKS)) {
+			if (!Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
 				throw ex;
 			}
 			this.warnings.raise(Warning.STATE_UNUSABLE, toString(), "This node cannot restore the cluster values from "
-					+ this + ": " + ex.getMessage() + ". It has only those that other members know.");
+					+ path + ": " + ex.getMessage() + ". It has only those that other members know.");
 			return Saved.NONE;
 		}
 	}
@@ -92,7 +107,7 @@ final class ValueFile implements ValueStore {
 		if (this.kind != StoreKind.HOME_FILE) {
 			Files.createDirectories(this.directory);
 		}
-		else if (Files.isDirectory(this.directory.getParent())) {
+		else if (Files.isDirectory(Objects.requireNonNull(this.directory.getParent()))) {
 			Files.createDirectories(this.directory, OwnerOnly.directory(this.directory));
 		}
 		else {
@@ -120,7 +135,7 @@ final class ValueFile implements ValueStore {
 	}
 
 	private void replace(Function<List<byte[]>, Merged> merge) throws IOException {
-		List<byte[]> stored = read().entries();
+		List<byte[]> stored = read(this.entries).entries();
 		List<byte[]> merged = List.copyOf(merge.apply(stored).entries().values());
 		if (!Arrays.deepEquals(merged.toArray(), stored.toArray())) {
 			this.entries.write(merged);

@@ -1,5 +1,6 @@
 package io.gossip.internal.state;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -45,17 +46,21 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 			// A named node uses this file too, because its successor may have another
 			// name.
 			String shared = StateFile.fileName("cluster", NodeId.ofName(cluster, ""));
-			stores.put(StoreKind.SHARED_FILE,
-					new ValueFile(this.stateDirectory, shared, StoreKind.SHARED_FILE, warnings));
+			stores.put(StoreKind.SHARED_FILE, new ValueFile(StateFile.Entries.ofValues(this.stateDirectory, shared),
+					StoreKind.SHARED_FILE, warnings));
 			String name = config.find(Settings.NODE_NAME).orElse(null);
 			if (name != null) {
-				stores.put(StoreKind.OWN_FILE, new ValueFile(this.stateDirectory, StateFile.fileName(cluster, name),
+				stores.put(StoreKind.OWN_FILE, new ValueFile(new StateFile(this.stateDirectory, cluster, name).values(),
 						StoreKind.OWN_FILE, warnings));
 			}
 		}
-		if (usesHome(config) && this.home != null) {
-			stores.put(StoreKind.HOME_FILE,
-					new ValueFile(this.home.resolve(".gossip"), homeFileName(config), StoreKind.HOME_FILE, warnings));
+		if (storage != ValueStorage.MEMORY && this.stateDirectory == null && this.home != null) {
+			StateFile.Entries file = StateFile.Entries.ofValues(this.home.resolve(".gossip"), homeFileName(config));
+			// An existing file stays in use, so that a move to the database loses
+			// nothing.
+			if (usesHome(config) || Files.exists(file.file().path())) {
+				stores.put(StoreKind.HOME_FILE, new ValueFile(file, StoreKind.HOME_FILE, warnings));
+			}
 		}
 		return stores;
 	}

@@ -14,9 +14,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import org.jspecify.annotations.Nullable;
@@ -153,6 +156,18 @@ public final class ChecksummedFile {
 		Files.move(this.path, aside);
 		this.pendingSuffix = null;
 		return aside;
+	}
+
+	/**
+	 * Returns the copies that were set aside as unreadable, but that this user can read.
+	 */
+	public List<ChecksummedFile> readableCopies() throws IOException {
+		Pattern name = Pattern.compile(Pattern.quote(withSuffix(UNREADABLE).toString()) + "(-[0-9]+)?");
+		try (Stream<Path> files = Files.list(Objects.requireNonNull(this.path.getParent()))) {
+			return files.filter((file) -> name.matcher(file.toString()).matches() && Files.isReadable(file))
+				.map((file) -> new ChecksummedFile(file, this.maxBytes))
+				.toList();
+		}
 	}
 
 	/** Replaces the file, and creates its directory if that is missing. */

@@ -100,6 +100,17 @@ class SavedValuesIT {
 	}
 
 	@Test
+	void aFileThatAnotherUserIdHasSetAsideIsStillRestoredByItsOwner() throws IOException {
+		GossipNode first = start(inDirectory());
+		save(first, "sms", "off");
+		first.close();
+		for (Path file : filesIn(this.directory)) {
+			Files.move(file, Path.of(file + ".unreadable-2"));
+		}
+		assertThat(valuesOf(start(inDirectory()))).isEqualTo(Map.of("sms", "off"));
+	}
+
+	@Test
 	void withoutValuesOrWithMemoryNothingIsCreated() throws IOException {
 		start(unnamed()).close();
 		start(inDirectory()).close();

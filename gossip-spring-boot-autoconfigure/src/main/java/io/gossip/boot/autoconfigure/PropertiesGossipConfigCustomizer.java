@@ -61,7 +61,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 		this.applicationName = environment.getProperty("spring.application.name", "");
 		this.environment = environment;
 		this.isEnabled = properties.enabled();
-		this.hasJdbcSeeds = properties.jdbcSeeds().enabled();
+		this.hasJdbcSeeds = properties.enabled() && properties.jdbcSeeds().enabled();
 		this.sslBundle = properties.enabled() ? properties.security().ssl().bundle() : null;
 		this.bundles = bundles;
 	}

@@ -23,7 +23,10 @@ final class BoundKeys {
 
 	BoundKeys(List<SanitizingFunction> ofApplication) {
 		List<SanitizingFunction> functions = new ArrayList<>(ofApplication);
-		functions.add(SanitizingFunction.sanitizeValue().ifLikelySensitive().ifValueStringMatches("(?s).*://[^/]*@.*"));
+		// A webhook or a connection string holds its secret under a harmless name.
+		functions.add(SanitizingFunction.sanitizeValue()
+			.ifLikelySensitive()
+			.ifValueStringMatches("(?is).*(://|(key|password|pwd|secret|token)=).*"));
 		this.sanitizer = new Sanitizer(functions);
 	}
 

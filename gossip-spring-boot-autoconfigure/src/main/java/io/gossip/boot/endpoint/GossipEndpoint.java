@@ -111,7 +111,7 @@ class GossipEndpoint {
 		GossipConfig config = this.node.config();
 		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER),
 				Formats.viewHash(view.hash()), isKnown ? null : members(view, calls, observations, now),
-				ZoneDescriptor.of(view, observations), StatusDescriptor.of(status, config),
+				ZoneDescriptor.of(view, observations), StatusDescriptor.of(status, config, this.showsValues),
 				QueuesDescriptor.of(status, config), BudgetDescriptor.of(status, config), diagnostics.security(),
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * They are bound when a value changes, so reading them never waits.
  */
 final class Binding<T extends Record> {
+
+	/** The warning about ignored values, with the groups before and after these. */
+	static final Pattern QUOTED_VALUES = Pattern
+		.compile("(?s)^(The settings .*? ignore ).*(\\. The last valid values still apply)");
 
 	/** A warning names no more values than this. */
 	private static final int MAX_NAMED = 5;

@@ -1,6 +1,7 @@
 package io.gossip.boot.values;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +28,7 @@ class JdbcValuesIT extends JdbcValuesContract {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(
 				AutoConfigurations.of(GossipAutoConfiguration.class, GossipJdbcValuesAutoConfiguration.class))
-		.withPropertyValues("gossip.enabled=false");
+		.withPropertyValues("gossip.transport.port=0", "gossip.leave.drain-delay=0");
 
 	@Override
 	String url() {
@@ -36,7 +37,8 @@ class JdbcValuesIT extends JdbcValuesContract {
 
 	@ParameterizedTest
 	@CsvSource({ "unrelated=1, FILE", "gossip.jdbc-seeds.enabled=true, JDBC",
-			"gossip.jdbc-seeds.enabled=true gossip.values.store=memory, MEMORY" })
+			"gossip.jdbc-seeds.enabled=true gossip.values.store=memory, MEMORY",
+			"gossip.jdbc-seeds.enabled=true gossip.enabled=false, FILE" })
 	void theDatabaseIsTheDefaultWithItsSeeds(String properties, ValueStorage store) {
 		this.runner.withUserConfiguration(WithDatabase.class)
 			.withPropertyValues("test.url=" + url())
@@ -54,6 +56,24 @@ class JdbcValuesIT extends JdbcValuesContract {
 				save(context.getSourceApplicationContext(), "sms", "off");
 				assertThat(rows()).isOne();
 			});
+	}
+
+	@Test
+	void theValuesInTheHomeMoveIntoTheTable() throws SQLException {
+		save(start("--gossip.values.store=file"), "sms", "off");
+		assertThat(whenReady(start())).containsEntry("sms", "off");
+		stopAll();
+		assertThat(rows()).isOne();
+	}
+
+	@Test
+	void instancesThatHaveOnlyEachOtherKeepWarningThatTheyLackTheValues() {
+		String[] outage = { "--test.url=jdbc:h2:mem:down;IFEXISTS=TRUE", "--gossip.join.timeout=1s",
+				"--gossip.seeds=" };
+		ConfigurableApplicationContext first = start(outage);
+		outage[2] = TestNode.seed(first);
+		awaitWarning(start(outage), "cannot read the cluster values");
+		awaitWarning(first, "cannot read the cluster values");
 	}
 
 	@Test

@@ -29,7 +29,7 @@ class ValuesEndpointIT {
 	private static final ConfigurableApplicationContext SERVICE = TestNode.web(Notifications.class,
 			Notifications.EXPOSED, Notifications.WRITABLE, "--gossip.node.name=one", "--notify.limits.org42=1",
 			"--notify.delay=90s", "--notify.countries=de,fr", "--notify.provider.api-key=hunter2",
-			"--notify.provider.callback=https://bot:hunter2@example.org/");
+			"--notify.provider.callback=https://example.org/hooks/hunter2");
 
 	private final ClusterValues values = TestNode.cluster(SERVICE).values();
 
@@ -166,10 +166,12 @@ class ValuesEndpointIT {
 	@Test
 	void theClusterEndpointMasksValuesThatAreNotExposed() throws Exception {
 		set("banner?as=alice", "embargoed");
+		TestNode.cluster(SERVICE).values().put("notify.batch", "embargoed");
 		try (ConfigurableApplicationContext other = TestNode.web(Notifications.class, TestNode.seed(SERVICE),
 				"--spring.jmx.enabled=true", "--management.endpoints.jmx.exposure.include=gossipvalues")) {
 			assertThat(TestNode.get(other, "/actuator/gossip").body())
-				.contains("\"key\":\"banner\",\"value\":\"******\"")
+				.contains("\"key\":\"banner\",\"value\":\"******\"",
+						"ignore cluster values that the log names. The last valid")
 				.doesNotContain("embargoed", "alice");
 		}
 	}
