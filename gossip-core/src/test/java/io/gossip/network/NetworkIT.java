@@ -393,7 +393,7 @@ class NetworkIT {
 						.environment("RES_OPTIONS", "timeout:30 attempts:5")));
 
 		assertWorks(List.of(first, joiner));
-		assertThat(SlowMachine.unexplained(joiner.log())).isEmpty();
+		assertThat(SlowMachine.unexplained(joiner.log())).allMatch((line) -> line.contains("INFO values - "));
 	}
 
 	@Test

@@ -122,8 +122,9 @@ class EarlierStateDirectoryIT {
 		for (String file : FILES.get(name)) {
 			Files.write(directory.resolve(file), Golden.bytes("written-by-4db973ba", file));
 		}
-		GossipNode node = this.nodes.node(TestNodes.patient("shop", name).set(Settings.STATE_DIRECTORY, directory),
-				(builder) -> builder.service("orders"), seeds);
+		GossipNode node = this.nodes.node(TestNodes.patient("shop", name)
+			.set(Settings.STATE_DIRECTORY, directory)
+			.set(Settings.VALUES_STORE, null), (builder) -> builder.service("orders"), seeds);
 		node.start();
 		assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 		return node;

@@ -73,7 +73,7 @@ public final class ChildProcess implements AutoCloseable {
 	 */
 	public static Command java(String... arguments) {
 		return jdkTool("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
-			.arguments("-Duser.home=" + TemporaryHome.path())
+			.arguments("-Duser.home=" + System.getProperty("user.home"))
 			.environment("CLASSPATH", classPath())
 			.arguments(arguments);
 	}

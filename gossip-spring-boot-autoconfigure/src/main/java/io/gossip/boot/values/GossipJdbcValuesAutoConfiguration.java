@@ -23,6 +23,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
@@ -41,6 +42,7 @@ public final class GossipJdbcValuesAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnMissingBean(name = "gossipJdbcValues")
 	GossipNodeBuilderCustomizer gossipJdbcValues(@GossipDataSource ObjectProvider<DataSource> qualified,
 			ObjectProvider<DataSource> main, GossipConfig config, GossipProperties properties,
 			ConfigurableListableBeanFactory beans) {

@@ -16,6 +16,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Preset;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.config.WhenUnconfirmed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,8 @@ class PropertyMappingTests {
 				of(Settings.ZONE_UNREACHABLE_TIMEOUT, "1m", Duration.ofMinutes(1)),
 				of(Settings.JOIN_REQUIRED, "true", true), of(Settings.JOIN_TIMEOUT, "1m", Duration.ofMinutes(1)),
 				of(Settings.OWNERSHIP_ENABLED, "false", false), of(Settings.SETTLING_TIME, "9s", Duration.ofSeconds(9)),
-				of(Settings.QUORUM, "3", 3), of(Settings.LEAVE_TIMEOUT, "2s", Duration.ofSeconds(2)),
+				of(Settings.QUORUM, "3", 3), of(Settings.VALUES_STORE, "memory", ValueStorage.MEMORY),
+				of(Settings.LEAVE_TIMEOUT, "2s", Duration.ofSeconds(2)),
 				of(Settings.SENTINELS, "lb-1,lb-2", List.of("lb-1", "lb-2")),
 				of(Settings.REVOCATION_INTERVAL, "3s", Duration.ofSeconds(3)),
 				of(Settings.REVOCATION_MAX_AGE, "5m", Duration.ofMinutes(5)),
@@ -154,14 +156,10 @@ class PropertyMappingTests {
 	}
 
 	@Test
-	void aStateDirectoryIsThatOfANodeWithAName() {
-		GossipConfig config = config(Map.of("gossip.node.name", "n1", "gossip.node.state-directory", "kept/here"));
+	void aStateDirectoryNeedsAValidPathButNoName() {
+		GossipConfig config = config(Map.of("gossip.node.state-directory", "kept/here"));
 		assertThat(config.find(Settings.STATE_DIRECTORY).orElse(null)).isEqualTo(Path.of("kept/here"));
 		assertThat(config(Map.of("gossip.node.state-directory", "")).find(Settings.STATE_DIRECTORY)).isEmpty();
-		assertThatExceptionOfType(InvalidSettingException.class)
-			.isThrownBy(() -> config(Map.of("gossip.node.state-directory", "kept/here")))
-			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("node.state-directory"))
-			.withMessageContaining("node.name");
 		assertThatExceptionOfType(InvalidSettingException.class)
 			.isThrownBy(() -> config(Map.of("gossip.node.name", "n1", "gossip.node.state-directory", "a\0b")))
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("node.state-directory"));

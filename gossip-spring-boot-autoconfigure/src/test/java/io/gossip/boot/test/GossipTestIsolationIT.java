@@ -159,7 +159,7 @@ class GossipTestIsolationIT {
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
 			properties = { "gossip.test.isolated=false", "gossip.transport.bind-address=127.0.0.1",
 					"gossip.transport.port=0", "gossip.node.state-directory=", "cluster-secret=" + KEY,
-					"pod-address=127.0.0.1" })
+					"pod-address=127.0.0.1", "gossip.values.store=memory" })
 	@ActiveProfiles("production")
 	class ATestThatIsNotIsolated {
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -124,6 +125,19 @@ class ValuesEndpointIT {
 		assertThat(request("DELETE", "?key=/a//b/", "").statusCode()).isEqualTo(204);
 		assertThat(this.values.all()).isEmpty();
 		assertThat(request("DELETE", "", "").statusCode()).isEqualTo(400);
+	}
+
+	@Test
+	void aKeyMayHaveASlashOnWebFluxToo() {
+		try (ConfigurableApplicationContext reactive = TestNode.application(Notifications.class)
+			.web(WebApplicationType.REACTIVE)
+			.run("--server.port=0", "--server.address=127.0.0.1", Notifications.EXPOSED, Notifications.WRITABLE)) {
+			String port = reactive.getEnvironment().getProperty("local.server.port");
+			assertThat(Notifications.request(port, "POST", "/eu/sms", "{'value': 'off'}").statusCode()).isEqualTo(204);
+			assertThat(TestNode.cluster(reactive).values().get("eu/sms")).contains("off");
+			assertThat(Notifications.request(port, "DELETE", "/eu/sms", "").statusCode()).isEqualTo(204);
+			assertThat(TestNode.cluster(reactive).values().all()).isEmpty();
+		}
 	}
 
 	@Test

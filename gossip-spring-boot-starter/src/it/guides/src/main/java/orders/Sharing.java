@@ -40,7 +40,7 @@ class Sharing {
 	// docs: record CheckoutSettings
 
 	void bind(TypedValues typedValues) {
-		// docs: typedValues.bind(
+		// docs: typedValues.bind("checkout"
 	}
 
 	// docs: record SearchRollout

@@ -29,7 +29,7 @@ class JerseyTests {
 
 	@AutoClose
 	private final Instances instances = new Instances(ShopApplication.class, "--gossip.node.name=one",
-			"--management.endpoints.web.exposure.include=health,gossip",
+			"--management.endpoints.web.exposure.include=health,gossip,gossipvalues",
 			"--management.endpoint.health.probes.add-additional-paths=true");
 
 	@ParameterizedTest
@@ -66,6 +66,20 @@ class JerseyTests {
 			.filteredOn((produced) -> produced.getSubtype().equals("html"))
 			.singleElement()
 			.satisfies((page) -> assertThat(page.getParameters()).containsKey("qs"));
+	}
+
+	@Test
+	void aValueWhoseKeyHasASlashCanBeSetAndRead() throws Exception {
+		ConfigurableApplicationContext shop = this.instances.join("shop", "--gossip.values.store=memory",
+				"--management.endpoint.gossipvalues.access=unrestricted");
+		String value = Instances.address(shop) + "/api/actuator/gossipvalues/eu/sms";
+		HttpRequest post = HttpRequest.newBuilder(URI.create("http://" + value))
+			.header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"value\": \"off\"}"))
+			.build();
+		assertThat(HTTP.send(post, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(204);
+		assertThat(Instances.cluster(shop).values().get("eu/sms")).contains("off");
+		assertThat(get(value, "*/*").body()).isEqualTo("off");
 	}
 
 	private static String type(HttpResponse<String> response) {

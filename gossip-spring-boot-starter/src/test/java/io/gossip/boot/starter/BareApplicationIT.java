@@ -121,7 +121,8 @@ class BareApplicationIT {
 					"gossipUnknownProperties", "gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues",
 					"gossipGaugesBean", "gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues",
 					"gossipJobsBean", "gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay",
-					"gossipLoneReplicaWarning", "gossipInitialRegistration");
+					"gossipLoneReplicaWarning", "gossipInitialRegistration", "gossipValuesBeforeTraffic",
+					"gossipJdbcValues");
 		}
 	}
 
