@@ -3,6 +3,8 @@ package io.gossip.boot.diagnostics;
 import java.lang.annotation.Annotation;
 import java.util.List;
 
+import io.gossip.boot.autoconfigure.MissingRequirementException;
+
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -1,10 +1,17 @@
-package io.gossip.boot.diagnostics;
+package io.gossip.boot.autoconfigure;
+
+import io.gossip.Internal;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Ends the start of an application that lacks something which gossip needs. */
-final class MissingRequirementException extends IllegalStateException {
+/**
+ * Ends the start of an application that lacks something which gossip needs.
+ *
+ * @hidden
+ */
+@Internal
+public final class MissingRequirementException extends IllegalStateException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -12,7 +19,7 @@ final class MissingRequirementException extends IllegalStateException {
 
 	private final String action;
 
-	MissingRequirementException(String problem, String action) {
+	public MissingRequirementException(String problem, String action) {
 		super(problem + " " + action);
 		this.problem = problem;
 		this.action = action;
