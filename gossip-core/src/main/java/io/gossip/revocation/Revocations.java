@@ -504,7 +504,10 @@ public final class Revocations implements AutoCloseable {
 	 * ownership while it must not serve.
 	 */
 	private void enforce() {
-		this.services.refuseCertificates(this.known.list().revocations().keySet());
+		KnownList current = this.known;
+		boolean hasList = current.isRead() || !current.list().equals(RevocationList.NONE);
+		this.services.refuseCertificates((hasList || this.whenUnconfirmed == WhenUnconfirmed.SERVE)
+				? current.list().revocations().keySet() : null);
 		this.services.updateLibraryMetadata(
 				(entries) -> entries.compute(ServiceMetadata.REVOKED, (key, old) -> isRefusing() ? "true" : null));
 	}

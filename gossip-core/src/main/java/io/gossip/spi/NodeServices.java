@@ -172,9 +172,10 @@ public interface NodeServices {
 	 * Excludes the holders of the named certificates from the cluster: the node refuses
 	 * their connections, and closes those that are open. Without certificates, this
 	 * method has no effect.
-	 * @param names all revoked names, which replace those of the last call
+	 * @param names all revoked names, which replace those of the last call, or null to
+	 * admit nobody
 	 */
-	void refuseCertificates(Set<String> names);
+	void refuseCertificates(@Nullable Set<String> names);
 
 	/**
 	 * Sets what each call of the node's {@code start()} runs first. If that throws, the

@@ -102,6 +102,7 @@ final class LoopbackCluster implements AutoCloseable {
 					.set(Settings.CLUSTER, CLUSTER)
 					.set(Settings.NODE_NAME, name)
 					.set(Settings.BIND_ADDRESS, "127.0.0.1")
+					.set(Settings.ALLOW_UNENCRYPTED, true)
 					.set(Settings.PORT, 0))
 				.build())
 			.seeds(this.seeds)

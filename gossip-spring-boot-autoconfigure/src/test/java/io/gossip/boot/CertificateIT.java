@@ -10,6 +10,8 @@ import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -26,6 +28,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 /** Tests applications whose nodes have certificates from an SSL bundle. */
 @ExtendWith(OutputCaptureExtension.class)
 class CertificateIT {
+
+	private static final String CIPHERS = "--spring.ssl.bundle.pem.gossip.options.ciphers=";
 
 	private final TestAuthority authority = new TestAuthority("ours");
 
@@ -133,14 +137,32 @@ class CertificateIT {
 	}
 
 	@Test
-	void aSeedOfAnotherAuthorityFailsTheStartOfANodeThatHasToJoin(CapturedOutput output) throws Exception {
+	void aSeedOfAnotherAuthorityFailsTheStart(CapturedOutput output) throws Exception {
 		try (ConfigurableApplicationContext seed = TestNode.run(WithBundles.class, certificate("one"))) {
 			assertThatTheStartFails(output,
-					with(certificate(new TestAuthority("other"), "two", 1, 90), TestNode.seed(seed),
-							"--gossip.join.required=true", "--gossip.join.timeout=1h"),
+					with(certificate(new TestAuthority("other"), "two", 1, 90), TestNode.seed(seed)),
 					"The gossip node could not join, because its seeds do not trust it. 127.0.0.1:",
 					" has a certificate that this node does not trust (");
 		}
+	}
+
+	@Test
+	void onlyTheCiphersOfTheBundleAreUsedInBothDirections(CapturedOutput output) throws Exception {
+		String aes = CIPHERS + "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_AES_256_GCM_SHA384";
+		String chaCha = CIPHERS + "TLS_CHACHA20_POLY1305_SHA256";
+		try (ConfigurableApplicationContext one = TestNode.run(WithBundles.class, with(certificate("one"), aes));
+				ConfigurableApplicationContext two = TestNode.run(WithBundles.class,
+						with(certificate("two"), TestNode.seed(one)))) {
+			TestNode.awaitAlive(two, 2);
+			assertThatTheStartFails(output, with(certificate("three"), chaCha, TestNode.seed(one)), "a common cipher");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_AES_512_GCM_SHA384" })
+	void aBundleWithoutAUsableCipherFailsTheStart(String cipher, CapturedOutput output) throws Exception {
+		assertThatTheStartFails(output, with(certificate("one"), CIPHERS + cipher), cipher, "one of TLS 1.3",
+				"TLS_AES_128_GCM_SHA256");
 	}
 
 	@Configuration(proxyBeanMethods = false)

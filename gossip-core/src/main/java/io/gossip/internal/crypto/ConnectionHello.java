@@ -1,5 +1,6 @@
 package io.gossip.internal.crypto;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -20,6 +21,11 @@ public final class ConnectionHello {
 
 	private static final int MAX_KEYS = 2;
 
+	/** Replaces the first random bytes if the only key is that of a user's secret. */
+	private static final byte[] LOCAL = "user".getBytes(StandardCharsets.US_ASCII);
+
+	private static final int RANDOM_AT = 1 + 2 * MAX_KEYS;
+
 	private ConnectionHello() {
 	}
 
@@ -39,6 +45,17 @@ public final class ConnectionHello {
 			hello[2 + 2 * i] = (byte) id;
 		}
 		return hello;
+	}
+
+	/** Marks a hello as that of a node without a configured key, and returns it. */
+	public static byte[] markLocal(byte[] hello) {
+		System.arraycopy(LOCAL, 0, hello, RANDOM_AT, LOCAL.length);
+		return hello;
+	}
+
+	/** Returns whether a hello has that mark, which only chooses a message. */
+	public static boolean isLocal(byte[] hello) {
+		return Arrays.equals(hello, RANDOM_AT, RANDOM_AT + LOCAL.length, LOCAL, 0, LOCAL.length);
 	}
 
 	/** Returns the key ids in a hello. */

@@ -189,7 +189,8 @@ public final class JoinMonitor implements RunListener {
 		if (contact == Contact.UNSOLICITED && !this.unsolicited.tryTake(this.scheduler.nanoTime(), 1)) {
 			return;
 		}
-		boolean isAskedSeed = contact == Contact.ASKED && this.seeds.contains(rejected.peer());
+		boolean isAskedSeed = (contact == Contact.ASKED || contact == Contact.ASKED_AND_EXPIRED)
+				&& this.seeds.contains(rejected.peer());
 		if (contact == Contact.CERTIFIED) {
 			this.warnings.raise(Warning.CERTIFICATE_OF_PEER, rejected.problem());
 		}

@@ -73,6 +73,9 @@ public sealed interface Finding {
 			/** This node has opened the connection. */
 			ASKED,
 
+			/** The same, but the peer's certificate has expired, which is no refusal. */
+			ASKED_AND_EXPIRED,
+
 			/** The peer has a certificate of the cluster's authority. */
 			CERTIFIED,
 

@@ -22,9 +22,10 @@ import io.gossip.internal.counters.DropReason;
  * @param counters the counters of this node
  * @param timers the timers of this node
  * @param lifecycle the phase of this node
+ * @param encryptsDatagrams whether the transport encrypts the datagrams
  */
 public record NodeContext(GossipConfig config, long selfId, int selfInstance, int clusterId, RandomGenerator random,
-		Effects effects, Counters counters, Timers timers, Lifecycle lifecycle) {
+		Effects effects, Counters counters, Timers timers, Lifecycle lifecycle, boolean encryptsDatagrams) {
 
 	/** Returns the phase of this node. */
 	public NodePhase phase() {

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds, ValueSites valueSites,
 		Function<EngineSetup, GossipEngine> engines, Counters counters, Warnings warnings, Callbacks callbacks,
-		NodeCalls calls, NodeMetadata metadata, AtomicReference<Set<String>> revoked, SuspicionRate suspicionRate,
-		ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values, NodeGauges gauges,
-		OwnershipContext ownership) {
+		NodeCalls calls, NodeMetadata metadata, AtomicReference<@Nullable Set<String>> revoked,
+		SuspicionRate suspicionRate, ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values,
+		NodeGauges gauges, OwnershipContext ownership) {
 
 }

@@ -2,6 +2,7 @@ package io.gossip.internal.runtime;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -44,7 +45,7 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	@Override
 	public boolean isCertificateRevoked(Member member) {
 		return this.node.config().sslContext().isPresent()
-				&& Objects.requireNonNull(this.node.revoked().get()).contains(member.name());
+				&& Objects.requireNonNullElse(this.node.revoked().get(), Set.of()).contains(member.name());
 	}
 
 	@Override

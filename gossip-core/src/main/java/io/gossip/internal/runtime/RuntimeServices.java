@@ -150,8 +150,8 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
-	public void refuseCertificates(Set<String> names) {
-		this.node.revoked().set(Set.copyOf(names));
+	public void refuseCertificates(@Nullable Set<String> names) {
+		this.node.revoked().set((names != null) ? Set.copyOf(names) : null);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.gossip.internal.runtime;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.gossip.ClusterView;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gets a run into its cluster. The engine asks the seeds and retries. This class supplies
  * their addresses, decides how long the application waits, and handles
- * {@linkplain #onJoinTimeout() the join timeout}. It listens for the whole run, because a
+ * {@linkplain #onJoinTimeout the join timeout}. It listens for the whole run, because a
  * node that works alone may find its cluster at any time. Only the node thread calls the
  * methods, unless noted.
  */
@@ -55,6 +56,8 @@ final class Startup implements RunListener {
 	private final MetadataPublisher metadata;
 
 	private final Consumer<NodeEvent> events;
+
+	private final BooleanSupplier admitsNobody;
 
 	/** Null if the node has no seeds. */
 	private final @Nullable SeedLookups lookups;
@@ -86,6 +89,7 @@ final class Startup implements RunListener {
 		this.events = events;
 		this.lookups = (node.seeds() != null) ? lookupsOf(node.seeds(), endpoint) : null;
 		this.joined = joined;
+		this.admitsNobody = () -> this.config.sslContext().isPresent() && node.revoked().get() == null;
 	}
 
 	private SeedLookups lookupsOf(SeedProvider provider, Transport.Endpoint endpoint) {
@@ -107,10 +111,16 @@ final class Startup implements RunListener {
 			this.lookups.search();
 			this.scheduler.schedule(SeedLookups.TIMEOUT_NANOS, this::stopWaitingForNames);
 		}
+		beginTimeout();
+	}
+
+	/** A node that admits nobody cannot join, so its time to do so begins afterwards. */
+	private void beginTimeout() {
+		boolean isPostponed = this.admitsNobody.getAsBoolean() && !isJoinRequired();
 		long timeoutNanos = this.config.get(Settings.JOIN_TIMEOUT).toNanos();
 		this.scheduler.schedule(Math.max(0, timeoutNanos - LAST_ATTEMPT_NANOS),
 				() -> this.driver.input(GossipEngine::retryJoin));
-		this.scheduler.schedule(timeoutNanos, this::onJoinTimeout);
+		this.scheduler.schedule(timeoutNanos, () -> onJoinTimeout(isPostponed));
 	}
 
 	void lookUpSeeds() {
@@ -153,11 +163,14 @@ final class Startup implements RunListener {
 	 * Ends the wait of an application that requires the join. Otherwise, the timeout
 	 * takes effect in {@link #reviewAttempt}, once all seeds have been tried.
 	 */
-	private void onJoinTimeout() {
+	private void onJoinTimeout(boolean isPostponed) {
 		if (this.state.phase() != NodePhase.JOINING) {
 			return;
 		}
-		if (isJoinRequired()) {
+		if (isPostponed) {
+			beginTimeout();
+		}
+		else if (isJoinRequired()) {
 			becomeIsolated();
 			this.attempted.complete(null);
 		}

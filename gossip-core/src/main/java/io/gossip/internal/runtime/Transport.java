@@ -44,6 +44,11 @@ public interface Transport {
 			return true;
 		}
 
+		/** Returns whether packets are encrypted although the settings have no key. */
+		default boolean hasLocalSecret() {
+			return false;
+		}
+
 		/** Begins to pass received packets to the host. */
 		void open(Host host);
 
@@ -106,10 +111,10 @@ public interface Transport {
 	 * @param log reports addresses, keys and certificates
 	 * @param findings receives the rejected peers, on the node thread
 	 * @param onMoved receives each new advertised address, on the node thread
-	 * @param revoked returns the names whose certificates are refused
+	 * @param revoked returns the names whose certificates are refused, or null for all
 	 */
 	record Host(Inbound inbound, NodeLog log, Consumer<Finding> findings, Consumer<Address> onMoved,
-			Supplier<Set<String>> revoked) {
+			Supplier<@Nullable Set<String>> revoked) {
 	}
 
 }

@@ -1,10 +1,13 @@
 package io.gossip.internal.security;
 
+import java.security.cert.CertificateExpiredException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.internal.counters.DropReason;
@@ -33,6 +36,12 @@ public final class RejectedPeers {
 
 	private static final String IF_OURS = ". If it belongs to this cluster, ";
 
+	private static final String WAYS = " For separate clusters, give this instance another gossip.transport.port, and"
+			+ " put that into its gossip.seeds. For one cluster, give both the same gossip.security.key, and set"
+			+ " gossip.transport.bind-address to 127.0.0.1.";
+
+	private final NodeKeys keys;
+
 	/** The ids of the keys in the settings of this node, or empty if there are none. */
 	private final String own;
 
@@ -42,7 +51,8 @@ public final class RejectedPeers {
 	private final Map<Address, Integer> refused = new LinkedHashMap<>();
 
 	public RejectedPeers(NodeKeys keys, Consumer<Finding> findings) {
-		this.own = ids(keys.all().stream().map(ClusterKey::id).toList());
+		this.keys = keys;
+		this.own = ids(keys.configured().stream().map(ClusterKey::id).toList());
 		this.findings = findings;
 	}
 
@@ -86,10 +96,32 @@ public final class RejectedPeers {
 	public void unknownKey(Address peer, List<Integer> keyIds, boolean isAsked) {
 		String problem = "Cannot decrypt packets from " + peer + ": it uses key " + ids(keyIds)
 				+ ", but this node has ";
-		String sentence = this.own.isEmpty() ? problem + "no key" + IF_OURS + "set gossip.security.key."
+		String sentence = this.own.isEmpty()
+				? problem + "no key" + (this.keys.isLocal() ? "." + WAYS : IF_OURS + "set gossip.security.key.")
 				: problem + "key " + this.own + IF_OURS + "set the same gossip.security.key and gossip.cluster on both."
 						+ " To change the key of a running cluster, follow the steps in the security guide.";
 		report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), sentence);
+	}
+
+	/** Describes the sender of datagrams, which do not show whether their key was set. */
+	public void undecryptable(Address peer, int keyId) {
+		if (this.keys.isLocal()) {
+			report(peer, DropReason.UNKNOWN_KEY, Contact.UNSOLICITED, "Cannot decrypt packets from " + peer
+					+ ": it belongs to another user, or has other security settings." + WAYS);
+		}
+		else {
+			unknownKey(peer, List.of(keyId), /* isAsked= */ false);
+		}
+	}
+
+	/** Describes a peer in protected mode whose secret this node does not have. */
+	public void otherSecret(Address peer, boolean isAsked) {
+		String problem = (this.keys.secret() != null) ? this.keys.secret().problem() : null;
+		String cause = (problem != null)
+				? "this process shares its secret with no other, because " + problem + ". Make the home writable."
+				: "it admits only instances in protected mode that share its user's home directory.";
+		report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), this.own.isEmpty()
+				? "Cannot communicate with " + peer + ": " + cause + WAYS : lacksKey(peer + " has no key"));
 	}
 
 	/**
@@ -97,10 +129,21 @@ public final class RejectedPeers {
 	 * @param isAsked whether the peer has declined the handshake of this node
 	 */
 	public void notEncrypted(Address peer, boolean isAsked) {
-		report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),
-				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has key " + this.own + IF_OURS
-						+ "set gossip.security.key there. To encrypt a cluster that is already"
-						+ " running, follow the steps in the security guide.");
+		if (this.keys.isLocal()) {
+			// This counts as a refusal, because no step of an upgrade is under way.
+			report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), "Cannot communicate with " + peer
+					+ ": it does not encrypt, like an earlier version of the library or an isolated test." + WAYS);
+		}
+		else {
+			report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),
+					lacksKey(peer + (isAsked ? " has no key" : " sends plaintext")));
+		}
+	}
+
+	private String lacksKey(String finding) {
+		return finding + ", but this node has key " + this.own + IF_OURS
+				+ "set gossip.security.key there. To encrypt a cluster that is already"
+				+ " running, follow the steps in the security guide.";
 	}
 
 	/** Describes a peer that has answered the hello of this node with something else. */
@@ -127,6 +170,12 @@ public final class RejectedPeers {
 
 	/** Describes a peer with which the TLS handshake has failed. */
 	public void notTrusted(Address peer, Problem problem, Throwable cause, boolean isAsked) {
+		if (isExpiry(cause)) {
+			report(peer, DropReason.NOT_TRUSTED, isAsked ? Contact.ASKED_AND_EXPIRED : Contact.UNSOLICITED,
+					peer + " has an expired certificate (" + NodeCertificate.rootOf(cause) + ")" + IF_OURS
+							+ "renew that, or correct the clock of this host.");
+			return;
+		}
 		String sentence = peer + switch (problem) {
 			case NOT_TRUSTED_HERE -> " has a certificate that this node does not trust ("
 					+ NodeCertificate.rootOf(cause) + ")" + sameAuthority();
@@ -146,9 +195,15 @@ public final class RejectedPeers {
 				peer + " is refused, because its certificate " + problem + ".");
 	}
 
+	private static boolean isExpiry(Throwable failure) {
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.anyMatch(CertificateExpiredException.class::isInstance);
+	}
+
 	private static String sameAuthority() {
 		return IF_OURS + "the truststore of " + SSL_BUNDLE
-				+ " on each must have the authority that has issued the certificate of the other.";
+				+ " on each must have the authority that has issued the certificate of the other,"
+				+ " and both must allow a common cipher.";
 	}
 
 	/**

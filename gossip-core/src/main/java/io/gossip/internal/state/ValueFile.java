@@ -108,7 +108,7 @@ final class ValueFile implements ValueStore {
 			Files.createDirectories(this.directory);
 		}
 		else if (Files.isDirectory(Objects.requireNonNull(this.directory.getParent()))) {
-			Files.createDirectories(this.directory, OwnerOnly.directory(this.directory));
+			OwnerOnly.createDirectory(this.directory);
 		}
 		else {
 			throw new IOException("the home directory does not exist");

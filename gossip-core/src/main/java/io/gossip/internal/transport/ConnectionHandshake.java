@@ -139,7 +139,12 @@ final class ConnectionHandshake {
 		if (this.isComplete) {
 			return null;
 		}
-		this.security.rejected().unknownKey(this.peer, ConnectionHello.keyIds(hello), this.isOpener);
+		if (ConnectionHello.isLocal(hello)) {
+			this.security.rejected().otherSecret(this.peer, this.isOpener);
+		}
+		else {
+			this.security.rejected().unknownKey(this.peer, ConnectionHello.keyIds(hello), this.isOpener);
+		}
 		return CloseReason.UNKNOWN_KEY;
 	}
 
@@ -165,7 +170,8 @@ final class ConnectionHandshake {
 	}
 
 	private byte[] keyedHello() {
-		return ConnectionHello.of(this.security.keys().all(), this.security.random());
+		byte[] hello = ConnectionHello.of(this.security.keys().all(), this.security.random());
+		return this.security.keys().isLocal() ? ConnectionHello.markLocal(hello) : hello;
 	}
 
 	/** A peer that is declined does not learn the number of this cluster. */

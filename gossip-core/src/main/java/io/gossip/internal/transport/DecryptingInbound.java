@@ -1,7 +1,5 @@
 package io.gossip.internal.transport;
 
-import java.util.List;
-
 import io.gossip.Address;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.DatagramDecryptor;
@@ -58,7 +56,7 @@ final class DecryptingInbound implements Inbound {
 
 	private void report(DecryptResult result, Address from, byte[] buffer, int offset) {
 		if (result == DecryptResult.UNKNOWN_KEY && this.log.isStranger(from)) {
-			this.log.unknownKey(from, List.of(DatagramDecryptor.keyId(buffer, offset)), false);
+			this.log.undecryptable(from, DatagramDecryptor.keyId(buffer, offset));
 		}
 		else if (result == DecryptResult.NOT_ENCRYPTED && this.log.isStranger(from)) {
 			this.log.notEncrypted(from, false);

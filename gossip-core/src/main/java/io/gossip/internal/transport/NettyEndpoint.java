@@ -60,18 +60,23 @@ final class NettyEndpoint implements Transport.Endpoint {
 	private volatile @Nullable Future<?> certificateTimer;
 
 	NettyEndpoint(GossipConfig config, EventLoopScheduler scheduler, BoundPort port, AddressWatch addresses,
-			@Nullable CertificateSource certificate) {
+			NodeKeys keys, @Nullable CertificateSource certificate) {
 		this.config = config;
 		this.scheduler = scheduler;
 		this.port = port;
 		this.addresses = addresses;
 		this.certificate = certificate;
-		this.keys = NodeKeys.of(config);
+		this.keys = keys;
 	}
 
 	@Override
 	public OwnAddresses addresses() {
 		return this.addresses.addresses();
+	}
+
+	@Override
+	public boolean hasLocalSecret() {
+		return this.keys.isLocal();
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.security.CertificateSource;
+import io.gossip.internal.security.NodeKeys;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +36,11 @@ public final class NettyTransport implements Transport {
 			throw new IllegalStateException("The node cannot start, because its event loop group is shut down");
 		}
 		CertificateSource certificate = config.sslContext().map((source) -> certificate(source, config)).orElse(null);
+		NodeKeys keys = NodeKeys.withLocalSecret(config);
 		long endNanos = this.scheduler.nanoTime() + config.get(Settings.JOIN_TIMEOUT).toNanos();
 		for (int attempt = 0;; attempt++) {
 			try {
-				return bind(config, certificate);
+				return bind(config, keys, certificate);
 			}
 			catch (InvalidSettingException ex) {
 				if (!isAboutOwnName(ex, config) || endNanos - this.scheduler.nanoTime() <= 0
@@ -61,10 +63,10 @@ public final class NettyTransport implements Transport {
 			.anyMatch((setting) -> HostAddresses.isHostName(config.find(setting).map(String::strip).orElse(null)));
 	}
 
-	private Endpoint bind(GossipConfig config, @Nullable CertificateSource certificate) {
+	private Endpoint bind(GossipConfig config, NodeKeys keys, @Nullable CertificateSource certificate) {
 		BoundPort port = BoundPort.bind(HostAddresses.toBind(config), config);
 		try {
-			return new NettyEndpoint(config, this.scheduler, port, new AddressWatch(config, this.scheduler, port),
+			return new NettyEndpoint(config, this.scheduler, port, new AddressWatch(config, this.scheduler, port), keys,
 					certificate);
 		}
 		catch (RuntimeException | Error ex) {

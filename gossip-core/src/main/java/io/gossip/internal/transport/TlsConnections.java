@@ -49,7 +49,7 @@ final class TlsConnections {
 
 	private final FairExecutor<Address> executor;
 
-	private final Supplier<Set<String>> revoked;
+	private final Supplier<@Nullable Set<String>> revoked;
 
 	private final RejectedPeers rejected;
 
@@ -59,11 +59,11 @@ final class TlsConnections {
 	 * @param cluster the name of the cluster
 	 * @param executor checks certificates and computes signatures, which takes
 	 * milliseconds and would delay probes on the event loop
-	 * @param revoked returns the names whose certificates are refused
+	 * @param revoked returns the names whose certificates are refused, or null for all
 	 * @param rejected reports the peers with which a handshake fails
 	 */
 	TlsConnections(Supplier<NodeCertificate> certificate, String cluster, Executor executor,
-			Supplier<Set<String>> revoked, RejectedPeers rejected) {
+			Supplier<@Nullable Set<String>> revoked, RejectedPeers rejected) {
 		this.certificate = certificate;
 		this.cluster = cluster;
 		this.executor = new FairExecutor<>(executor, MAX_HANDSHAKES);
@@ -120,7 +120,9 @@ final class TlsConnections {
 
 		/** Returns why the peer has no access, or null. */
 		@Nullable String findProblem() {
-			return this.identity.findProblem(Instant.now(), TlsConnections.this.revoked.get());
+			Set<String> names = TlsConnections.this.revoked.get();
+			return (names != null) ? this.identity.findProblem(Instant.now(), names)
+					: "cannot be checked until this node has read the revocation store";
 		}
 
 		/** Tells the peer that no further frames follow, which a crash cannot do. */

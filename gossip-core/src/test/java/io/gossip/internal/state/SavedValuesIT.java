@@ -118,7 +118,7 @@ class SavedValuesIT {
 		assertThat(forgetful.services().changeValue("sms", "off", null).unsaved()).isNull();
 		assertThat(warningsOf(forgetful)).isEmpty();
 		forgetful.close();
-		assertThat(filesIn(this.home)).containsExactly(this.directory);
+		assertThat(this.home.resolve(".gossip").toFile().list()).containsExactly("secret");
 		assertThat(this.directory).isEmptyDirectory();
 	}
 
@@ -147,7 +147,7 @@ class SavedValuesIT {
 	void aStandaloneNodeSavesItsValuesInItsStateDirectory() {
 		save(standalone(inDirectory()), "sms", "off");
 		assertThat(valuesOf(start(inDirectory()))).containsEntry("sms", "off");
-		assertThat(this.home.resolve(".gossip")).doesNotExist();
+		assertThat(this.home.resolve(".gossip").toFile().list()).containsExactly("secret");
 	}
 
 	@Test

@@ -26,6 +26,7 @@ import io.gossip.internal.crypto.ConnectionHello;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.security.LocalSecret;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestKeys;
@@ -124,6 +125,14 @@ class AttacksIT {
 		assertThatAttackSucceeds(Intruder.withKey(this.target, TestKeys.KEY));
 	}
 
+	@Test
+	void inProtectedModeNobodyWithoutTheSecretReadsJoinsWritesOrForges() throws Exception {
+		start(TestNodes.patient(CLUSTER, "target"), TestNodes.patient(CLUSTER, "victim"));
+		assertThatAttackFails(Intruder.withoutKey(this.target), "not-encrypted");
+		assertThatAttackFails(Intruder.withKey(this.target, TestKeys.KEY), "unknown-key");
+		assertThatAttackSucceeds(Intruder.withKey(this.target, LocalSecret.obtain().key()));
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
 	void withAForeignOrRevokedCertificateNobodyReadsJoinsWritesOrForges(boolean isRevoked) throws Exception {
@@ -147,6 +156,7 @@ class AttacksIT {
 	void aThirdPartyGetsNothingButAHello(boolean hasKey, boolean acceptsPlaintext, boolean echoes) throws Exception {
 		GossipNode node = this.nodes.started(TestNodes.patient(CLUSTER, "target")
 			.set(Settings.KEY, hasKey ? TestKeys.KEY : null)
+			.set(Settings.ALLOW_UNENCRYPTED, !hasKey)
 			.set(Settings.ACCEPT_PLAINTEXT, acceptsPlaintext));
 		try (ServerSocket database = new ServerSocket(0, 50, LOOPBACK);
 				Intruder intruder = hasKey ? Intruder.withKey(node, TestKeys.KEY) : Intruder.withoutKey(node)) {

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.config.Settings;
+import io.gossip.config.WhenUnconfirmed;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.security.NodeCertificate;
 import io.gossip.node.GossipNode;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.TestNodes.dropsOf;
@@ -260,6 +263,61 @@ class CertificateAccessIT {
 		assertThat(first.cluster().values().get("mode")).contains("before");
 		lists.get(0).reinstate("revoked");
 		eventually("it is back", () -> isOneView(all.toArray(GossipNode[]::new)));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void withoutAListARefusingNodeAdmitsNobodyUntilTheStoreAnswers(WhenUnconfirmed choice) throws Exception {
+		InMemoryStore store = new InMemoryStore(true);
+		try (Revocations list = new Revocations(start("operator"), store)) {
+			list.start();
+			list.revoke("revoked", "key leaked");
+		}
+		store.setDown(true);
+		SSLContext context = this.authority.issue("first");
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "first")
+			.sslContext(() -> context)
+			.set(Settings.WHEN_UNCONFIRMED, choice)
+			.set(Settings.REVOCATION_INTERVAL, Duration.ofSeconds(1)));
+		try (Revocations list = new Revocations(node, store)) {
+			list.start();
+			node.start();
+			assertThat(isAdmitted(node, "revoked")).isEqualTo(choice == WhenUnconfirmed.SERVE);
+			GossipNode second = start("second", node);
+
+			store.setDown(false);
+			eventually("the list is read", () -> list.isRevoked("revoked"));
+			eventually("a healthy member gets in", () -> isOneView(node, second));
+			assertThat(isAdmitted(node, "revoked")).isFalse();
+
+			store.setDown(true);
+			int reads = store.reads();
+			eventually("a read fails", () -> store.reads() > reads);
+			assertThat(isAdmitted(node, "third")).isTrue();
+		}
+	}
+
+	private boolean isAdmitted(GossipNode node, String name) {
+		try (Intruder peer = Intruder.withCertificate(node, this.authority.issue(name))) {
+			return peer.isAnswered(ping(name));
+		}
+		catch (IOException | GeneralSecurityException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	@Tag("slow")
+	@Test
+	void theExpiredCertificateOfASeedIsNoRefusal() throws Exception {
+		SSLContext expired = this.authority.issue("seed", Duration.ofSeconds(3));
+		GossipNode seed = this.nodes.started(TestNodes.patient(CLUSTER, "seed").sslContext(() -> expired));
+		Instant end = Instant.now().plusSeconds(4);
+		eventually("the certificate expires", () -> Instant.now().isAfter(end));
+		GossipNode renewed = start("renewed", seed);
+		assertThat(renewed.services().awaitJoinAttempt()).isFalse();
+		eventually("the diagnosis",
+				() -> TestNodes.relevantWarningsOf(renewed).toString().contains("expired certificate"));
+		assertThat(renewed.awaitJoined(Duration.ZERO)).isFalse();
 	}
 
 	@Test

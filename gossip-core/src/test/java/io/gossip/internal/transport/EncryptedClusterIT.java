@@ -293,7 +293,8 @@ class EncryptedClusterIT {
 	void nodesWithAnotherKeyOrNoneNeverMergeAndEachSideNamesTheProblem() {
 		UnaryOperator<GossipConfig.Builder> other = (config) -> config.set(Settings.KEY, OTHER_KEY);
 		GossipNode foreign = this.relay.start(CLUSTER, "foreign", other, this.first);
-		GossipNode open = this.relay.start(CLUSTER, "open", this.first);
+		GossipNode open = this.relay.start(CLUSTER, "open", (config) -> config.set(Settings.ALLOW_UNENCRYPTED, true),
+				this.first);
 		String own = this.first.diagnostics().security().key();
 		String others = foreign.diagnostics().security().key();
 		assertThat(own).hasSize(4).isNotEqualTo(others);

@@ -77,7 +77,11 @@ final class Intruder implements AutoCloseable {
 
 	/** Goes on with its own key even if the node has answered that it has another. */
 	static Intruder withKey(GossipNode node, String key) throws IOException {
-		List<ClusterKey> keys = List.of(ClusterKey.parse(key, node.config().get(Settings.CLUSTER)));
+		return withKey(node, ClusterKey.parse(key, node.config().get(Settings.CLUSTER)));
+	}
+
+	static Intruder withKey(GossipNode node, ClusterKey key) throws IOException {
+		List<ClusterKey> keys = List.of(key);
 		byte[] hello = ConnectionHello.of(keys, new SplittableRandom(1));
 		Socket socket = connect(node);
 		ConnectionCipher agreed = ConnectionHello.agree(keys, hello, exchange(socket, hello), true);

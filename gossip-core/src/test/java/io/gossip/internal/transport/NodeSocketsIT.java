@@ -51,7 +51,8 @@ class NodeSocketsIT {
 	}
 
 	private GossipNode started(String name, GossipNode... seeds) {
-		GossipNode node = this.nodes.node(CLUSTER, name, seeds);
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, name).set(Settings.ALLOW_UNENCRYPTED, true),
+				seeds);
 		node.start();
 		return node;
 	}
@@ -149,8 +150,9 @@ class NodeSocketsIT {
 	@Test
 	void anUnreachableAdvertisedAddressCausesAWarning() {
 		GossipNode first = started("first");
-		GossipNode second = this.nodes.started(TestNodes.patient(CLUSTER, "second").set(Settings.ADVERTISE_PORT, 1),
-				first);
+		GossipNode second = this.nodes.started(TestNodes.patient(CLUSTER, "second")
+			.set(Settings.ALLOW_UNENCRYPTED, true)
+			.set(Settings.ADVERTISE_PORT, 1), first);
 		eventually("a warning",
 				() -> TestNodes.warningsOf(second)
 					.stream()

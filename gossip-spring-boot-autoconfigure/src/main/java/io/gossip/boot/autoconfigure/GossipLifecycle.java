@@ -70,6 +70,8 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 
 	private final ConfigurableApplicationContext context;
 
+	private final StrayInstanceCheck check;
+
 	/** The entries that the contributors added before the last start. */
 	private volatile Map<String, String> contributed = Map.of();
 
@@ -84,6 +86,8 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		this.contributors = contributors;
 		this.workTimeout = workTimeout;
 		this.context = context;
+		this.check = new StrayInstanceCheck(node, context.getEnvironment());
+		context.addApplicationListener(this.check);
 	}
 
 	@Override
@@ -94,14 +98,21 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 	/**
 	 * Starts the node, and waits until it has joined or its attempt to join has failed.
 	 * @throws GossipException.NameConflict if another live process has the node's name
+	 * @throws GossipException.NotTrusted if a seed has refused the node, and none has let
+	 * it in
 	 */
 	@Override
 	public void start() {
 		if (this.isRunning) {
 			return;
 		}
+		this.check.checkReachable();
 		startNode(this.isDrained && !this.starter.isStartedEarly());
-		if (this.starter.awaitAttempt() instanceof GossipException.NameConflict conflict) {
+		GossipException rejection = this.starter.awaitAttempt();
+		if (rejection instanceof GossipException.NotTrusted refusal) {
+			this.check.onRefused(refusal);
+		}
+		if (rejection instanceof GossipException.NameConflict conflict) {
 			// The node does not try again, so this instance must not replace the other.
 			this.node.halt();
 			throw conflict;

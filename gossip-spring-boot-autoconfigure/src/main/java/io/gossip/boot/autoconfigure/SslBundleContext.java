@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import javax.net.ssl.SSLContext;
@@ -21,6 +22,9 @@ import org.springframework.boot.ssl.SslBundles;
  * Spring Boot reloads the bundle, the node uses the new certificate for new TCP streams.
  */
 final class SslBundleContext implements Supplier<SSLContext> {
+
+	/** These suites, unlike earlier ones, name no key exchange. */
+	private static final Pattern TLS_1_3_SUITE = Pattern.compile("TLS_(?!.*_WITH_).*_SHA[0-9]+");
 
 	private volatile Supplier<SSLContext> current;
 
@@ -56,7 +60,25 @@ final class SslBundleContext implements Supplier<SSLContext> {
 			};
 		}
 		SSLContext context = bundle.createSslContext();
-		return () -> context;
+		String[] ciphers = bundle.getOptions().getCiphers();
+		return (ciphers != null && ciphers.length > 0) ? restricted(context, List.of(ciphers)) : () -> context;
+	}
+
+	/** The bundle may also serve HTTPS, and name suites of TLS 1.2 for that. */
+	private static Supplier<SSLContext> restricted(SSLContext context, List<String> ciphers) {
+		List<String> available = Arrays.stream(context.getSupportedSSLParameters().getCipherSuites())
+			.filter(TLS_1_3_SUITE.asMatchPredicate())
+			.toList();
+		String[] usable = ciphers.stream().map(String::strip).filter(available::contains).toArray(String[]::new);
+		if (usable.length == 0) {
+			return () -> {
+				throw new InvalidSettingException("security.ssl.bundle", "a bundle with the ciphers " + ciphers,
+						"must have one of TLS 1.3 in options.ciphers, because gossip uses no other version: "
+								+ String.join(", ", available));
+			};
+		}
+		SSLContext result = CipherRestriction.apply(context, usable);
+		return () -> result;
 	}
 
 	/** A bundle without stores may have trust managers of its own. */

@@ -6,8 +6,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains a failed start: the node is required to join, but none of its seeds has
- * answered, and its keys or certificates do not match those of at least one seed.
+ * Explains a failed start: no seed has let the node in, and its keys or certificates do
+ * not match those of at least one seed.
  */
 final class GossipNotTrustedFailureAnalyzer extends AbstractFailureAnalyzer<GossipException.NotTrusted> {
 
@@ -15,7 +15,7 @@ final class GossipNotTrustedFailureAnalyzer extends AbstractFailureAnalyzer<Goss
 	protected FailureAnalysis analyze(Throwable rootFailure, GossipException.NotTrusted cause) {
 		String description = "The gossip node could not join, because its seeds do not trust it. " + cause.getMessage();
 		String action = "If they belong to this cluster, use the same 'gossip.security' settings and 'gossip.cluster'."
-				+ " Otherwise, correct 'gossip.seeds', or set 'gossip.join.required' to false to start without them.";
+				+ " Otherwise, correct 'gossip.seeds'.";
 		return new FailureAnalysis(description, action, cause);
 	}
 

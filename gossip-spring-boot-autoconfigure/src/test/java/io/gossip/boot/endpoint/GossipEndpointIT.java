@@ -93,7 +93,7 @@ class GossipEndpointIT {
 			assertThat(json.propertyNames()).containsExactlyInAnyOrder("time", "version", "node", "cluster", "viewHash",
 					"members", "zones", "status", "queues", "budgets", "security", "sentinels", "spread", "views",
 					"jobs", "caches", "ownership", "values", "events", "settings");
-			assertThat(json.get("security").get("encrypted").asBoolean()).isFalse();
+			assertThat(json.get("security").get("encrypted").asBoolean()).isTrue();
 			assertThat(json.get("cluster").asString()).isEqualTo("blue");
 			assertThat(json.get("viewHash").asString()).matches("[0-9]{7}");
 			assertThat(json.get("node").propertyNames()).containsExactlyInAnyOrder("phase", "id", "name", "address",

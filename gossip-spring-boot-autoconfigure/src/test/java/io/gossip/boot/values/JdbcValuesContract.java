@@ -117,7 +117,7 @@ abstract class JdbcValuesContract {
 
 		assertThat(whenReady(start())).isEqualTo(saved);
 		assertThat(whenReady(start("--gossip.cluster=Shop"))).isEqualTo(Map.of("sms", "other"));
-		assertThat(TemporaryHome.path()).isEmptyDirectory();
+		assertThat(TemporaryHome.path().resolve(".gossip").toFile().list()).containsExactly("secret");
 	}
 
 	@Test

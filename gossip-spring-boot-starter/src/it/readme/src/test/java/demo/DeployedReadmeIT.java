@@ -26,6 +26,8 @@ class DeployedReadmeIT {
 
 	private static final String KEY = "--gossip.security.key=q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=";
 
+	private static final String ORDERS = "--spring.profiles.active=orders";
+
 	private static final String MARK = "mount -t tmpfs tmpfs /run; touch /run/.containerenv; ";
 
 	private static final String AS_PID_1 = "exec \"$@\"";
@@ -49,11 +51,11 @@ class DeployedReadmeIT {
 	@BeforeAll
 	static void deploy(@TempDir Path folder) {
 		lab = new Lab(folder);
-		hosts = lab.hosts(6);
+		hosts = lab.hosts(9);
 		lab.dns(Map.of("demo", List.of(hosts.get(2))));
-		developed = start(0, AS_GRANDCHILD);
-		exempt = start(1, AS_PID_1, "--spring.main.cloud-platform=none");
-		advised = start(2, AS_PID_1, "--gossip.seeds=demo", KEY);
+		developed = start(0, AS_GRANDCHILD, ORDERS);
+		exempt = start(1, AS_PID_1, ORDERS, "--spring.main.cloud-platform=none");
+		advised = start(2, AS_PID_1, ORDERS, "--gossip.seeds=demo", KEY);
 		List.of(developed, exempt, advised).forEach((each) -> each.process.awaitOutput("Started DemoApplication"));
 		replicas = List.of(start(3, AS_PID_1, "--gossip.join.required=true"),
 				start(4, AS_CHILD, KEY, "--spring.main.lazy-initialization=true"));
@@ -80,6 +82,21 @@ class DeployedReadmeIT {
 			assertThat(SlowMachine.unexplainedIn(replica.process.output())).hasSize(1);
 			assertThat(replica.health()).contains(WARNING, "\"status\":\"UP\"", "\"alive\":1");
 		}
+	}
+
+	@Test
+	void withAJobAndASharedCacheTheMainProcessOfAContainerDoesNotStart() {
+		ChildProcess process = start(6, AS_PID_1, ORDERS).process;
+		assertThat(process.awaitExit()).isOne();
+		assertThat(process.output()).contains("APPLICATION FAILED TO START", "gossip.seeds", "gossip.enabled=false");
+	}
+
+	@Test
+	void aDevelopmentContainerInKubernetesAndATrainingRunStartWithThem() {
+		String pod = "export KUBERNETES_SERVICE_HOST=x KUBERNETES_SERVICE_PORT=1; ";
+		start(7, pod + AS_GRANDCHILD, ORDERS).process.awaitOutput("Started DemoApplication");
+		String training = "export JAVA_TOOL_OPTIONS=-Dspring.context.exit=onRefresh; ";
+		assertThat(start(8, training + AS_PID_1, ORDERS).process.awaitExit()).isZero();
 	}
 
 	/** The alert GossipViewsDiffer rests on this. */

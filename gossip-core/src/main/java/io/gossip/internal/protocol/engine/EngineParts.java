@@ -337,7 +337,7 @@ class EngineParts implements ProbeActions {
 		Timers timers = new Timers();
 		return new NodeContext(setup.config(), setup.id().value(), setup.startId(),
 				PacketHeader.clusterIdOf(setup.config().get(Settings.CLUSTER)), setup.random(), setup.effects(),
-				setup.counters(), timers, new Lifecycle(timers));
+				setup.counters(), timers, new Lifecycle(timers), setup.encryptsDatagrams());
 	}
 
 	private static MembershipState membership(EngineSetup setup) {

@@ -5,6 +5,7 @@ import java.util.random.RandomGenerator;
 import io.gossip.Address;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
@@ -28,22 +29,29 @@ import io.gossip.internal.protocol.wire.VersionRange;
  * @param scratch writes and reads packets, up to the size of the largest frame ({@code
  * advanced.transport.max-frame-size}). All nodes of a thread may share it.
  * @param versions the protocol versions that the engine speaks
+ * @param hasLocalSecret whether datagrams are encrypted although the settings have no key
  */
 public record EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
 		RandomGenerator random, MemberInterner interner, Effects effects, Counters counters, PacketScratch scratch,
-		VersionRange versions) {
+		VersionRange versions, boolean hasLocalSecret) {
 
 	/** Creates a setup with the versions of this build. */
 	public EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
 			RandomGenerator random, MemberInterner interner, Effects effects, Counters counters,
 			PacketScratch scratch) {
-		this(config, id, startId, name, address, random, interner, effects, counters, scratch, VersionRange.CURRENT);
+		this(config, id, startId, name, address, random, interner, effects, counters, scratch, VersionRange.CURRENT,
+				/* hasLocalSecret= */ false);
+	}
+
+	/** Returns whether the transport encrypts the datagrams. */
+	boolean encryptsDatagrams() {
+		return this.hasLocalSecret || this.config.find(Settings.KEY).isPresent();
 	}
 
 	/** Returns this setup with the versions of another build, to simulate an upgrade. */
 	public EngineSetup speaking(VersionRange others) {
 		return new EngineSetup(this.config, this.id, this.startId, this.name, this.address, this.random, this.interner,
-				this.effects, this.counters, this.scratch, others);
+				this.effects, this.counters, this.scratch, others, this.hasLocalSecret);
 	}
 
 }

@@ -51,7 +51,7 @@ class AnnouncedPausesTests {
 		GossipConfig config = GossipConfig.defaults();
 		Timers timers = new Timers();
 		NodeContext node = new NodeContext(config, 1, 1, 1, new SplittableRandom(1), new NoEffects(), this.counters,
-				timers, new Lifecycle(timers));
+				timers, new Lifecycle(timers), /* encryptsDatagrams= */ false);
 		for (int id = 1; id <= 100; id++) {
 			this.table.add(new MemberRecord(new NodeId(id), 7, "m" + id, Address.ofIpv4(id, 7946), Zone.NONE,
 					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 3, 0);
