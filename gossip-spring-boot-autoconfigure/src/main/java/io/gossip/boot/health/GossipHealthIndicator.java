@@ -14,6 +14,7 @@ import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.Zone;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.values.ClusterTypedValues;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.NodeStatus;
@@ -102,7 +103,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator implements Disposabl
 		builder.withDetail("cluster", this.node.config().get(Settings.CLUSTER))
 			.withDetail("phase", lowerCase(status.phase()));
 		if (!status.warnings().isEmpty()) {
-			builder.withDetail("warnings", status.warnings());
+			builder.withDetail("warnings", status.warnings().stream().map(ClusterTypedValues::withoutValues).toList());
 		}
 		switch (status.phase()) {
 			case STOPPED -> {

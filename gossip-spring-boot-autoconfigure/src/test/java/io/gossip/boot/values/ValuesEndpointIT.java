@@ -187,6 +187,8 @@ class ValuesEndpointIT {
 				.contains("\"key\":\"banner\",\"value\":\"******\"",
 						"ignore cluster values that the log names. The last valid")
 				.doesNotContain("embargoed", "alice");
+			assertThat(TestNode.get(other, "/actuator/health").body()).contains("that the log names")
+				.doesNotContain("embargoed");
 		}
 	}
 
