@@ -36,6 +36,7 @@ import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.RuntimeServices;
 import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.runtime.Transport;
+import io.gossip.internal.seeds.FixedSeeds;
 import io.gossip.internal.seeds.SeedSource;
 import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.transport.EventLoopScheduler;
@@ -355,7 +356,7 @@ public final class GossipNode implements AutoCloseable {
 		public Builder seeds(String... addresses) {
 			List<String> list = List.of(addresses);
 			list.forEach(SeedSource::parse);
-			this.seeds = list.isEmpty() ? null : () -> list;
+			this.seeds = list.isEmpty() ? null : new FixedSeeds(list);
 			this.fixedSeeds = list;
 			return this;
 		}

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -70,6 +70,19 @@ class StrayInstanceIT {
 		try (ConfigurableApplicationContext seed = run(Plain.class, KEY)) {
 			assertThatException().isThrownBy(() -> run(WithJob.class, TestNode.seed(seed)))
 				.withRootCauseInstanceOf(GossipException.NotTrusted.class);
+		}
+	}
+
+	@Test
+	void anOptionalSeedCanRefuseAnInstanceToo() {
+		String optional;
+		try (ConfigurableApplicationContext seed = run(Plain.class, KEY)) {
+			optional = TestNode.seed(seed).replace("=", "=optional:");
+			assertThatException().isThrownBy(() -> run(WithJob.class, OTHER_KEY, optional))
+				.withRootCauseInstanceOf(GossipException.NotTrusted.class);
+		}
+		try (ConfigurableApplicationContext first = run(WithJob.class, OTHER_KEY, optional)) {
+			assertThat(first.isRunning()).isTrue();
 		}
 	}
 
@@ -169,9 +182,11 @@ class StrayInstanceIT {
 	@Configuration(proxyBeanMethods = false)
 	static class WithLateJob {
 
-		@Bean
-		ApplicationRunner scheduler(GossipCluster cluster) {
-			return (arguments) -> cluster.jobs()
+		@EventListener
+		void schedule(ApplicationReadyEvent event) {
+			event.getApplicationContext()
+				.getBean(GossipCluster.class)
+				.jobs()
 				.schedule("late", (time) -> time.plus(Duration.ofHours(1)), (time) -> RUNS.incrementAndGet());
 		}
 

@@ -20,6 +20,7 @@ import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.seeds.FixedSeeds;
 import io.gossip.internal.seeds.KnownSeeds;
 import io.gossip.internal.seeds.SeedLookups;
 import io.gossip.internal.seeds.SeedResolver;
@@ -59,6 +60,8 @@ final class Startup implements RunListener {
 
 	private final BooleanSupplier admitsNobody;
 
+	private final boolean hasFixedSeeds;
+
 	/** Null if the node has no seeds. */
 	private final @Nullable SeedLookups lookups;
 
@@ -89,6 +92,7 @@ final class Startup implements RunListener {
 		this.events = events;
 		this.lookups = (node.seeds() != null) ? lookupsOf(node.seeds(), endpoint) : null;
 		this.joined = joined;
+		this.hasFixedSeeds = node.seeds() instanceof FixedSeeds;
 		this.admitsNobody = () -> this.config.sslContext().isPresent() && node.revoked().get() == null;
 	}
 
@@ -226,9 +230,13 @@ final class Startup implements RunListener {
 
 	/**
 	 * A seed without encryption does not count, because it may be about to be replaced.
+	 * Nor does an optional one from a provider, whose expired address may have been
+	 * reused.
 	 */
 	private boolean isMismatch(Finding.Rejected rejected) {
-		return rejected.contact() == Finding.Rejected.Contact.ASKED && this.seeds.contains(rejected.peer())
+		boolean isSeed = this.seeds.contains(rejected.peer())
+				|| (this.hasFixedSeeds && this.state.phase() == NodePhase.JOINING && this.state.view().size() <= 1);
+		return rejected.contact() == Finding.Rejected.Contact.ASKED && isSeed
 				&& (rejected.reason() == DropReason.UNKNOWN_KEY || rejected.reason() == DropReason.NOT_TRUSTED);
 	}
 
@@ -321,6 +329,7 @@ final class Startup implements RunListener {
 	public void onView(ClusterView previous, ClusterView view) {
 		if (previous.size() <= 1 && view.size() > 1) {
 			endIsolation();
+			reviewRejection();
 			this.driver.input(GossipEngine::catchUp);
 			this.driver.input(GossipEngine::checkAddress);
 		}
@@ -353,8 +362,14 @@ final class Startup implements RunListener {
 			endIsolation();
 			this.driver.input(GossipEngine::checkAddress);
 		}
-		this.joined.complete(null);
-		reviewRejection();
+		// A node founds a cluster even if an optional seed has refused it.
+		if (this.mismatch != null && this.state.view().size() <= 1) {
+			this.joined.completeExceptionally(new GossipException.NotTrusted(this.mismatch));
+		}
+		else {
+			this.joined.complete(null);
+			reviewRejection();
+		}
 		this.attempted.complete(null);
 	}
 

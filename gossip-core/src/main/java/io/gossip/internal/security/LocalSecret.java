@@ -91,11 +91,11 @@ public record LocalSecret(ClusterKey key, @Nullable String problem) {
 			throw unusable(file, "it is not a regular file", null);
 		}
 		try (InputStream in = Files.newInputStream(file)) {
-			String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII);
+			ClusterKey key = ClusterKey.parse(new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII), CLUSTER);
 			if (!OwnerOnly.keepOthersOut(file)) {
-				throw unusable(file, "other users have access to it, and this process cannot change that", null);
+				throw unusable(file, "another user owns it or has access to it", null);
 			}
-			return new LocalSecret(ClusterKey.parse(text, CLUSTER), null);
+			return new LocalSecret(key, null);
 		}
 		catch (IOException ex) {
 			throw unusable(file, "this process cannot read it", ex);

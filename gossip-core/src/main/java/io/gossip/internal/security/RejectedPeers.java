@@ -118,7 +118,8 @@ public final class RejectedPeers {
 	public void otherSecret(Address peer, boolean isAsked) {
 		String problem = (this.keys.secret() != null) ? this.keys.secret().problem() : null;
 		String cause = (problem != null)
-				? "this process shares its secret with no other, because " + problem + ". Make the home writable."
+				? "this process shares its secret with no other, because " + problem
+						+ ". Make the home writable, or give it such a file."
 				: "it admits only instances in protected mode that share its user's home directory.";
 		report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), this.own.isEmpty()
 				? "Cannot communicate with " + peer + ": " + cause + WAYS : lacksKey(peer + " has no key"));

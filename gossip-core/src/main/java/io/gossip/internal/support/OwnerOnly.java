@@ -5,6 +5,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -15,6 +16,8 @@ public final class OwnerOnly {
 	static final Set<PosixFilePermission> FILE = Set.copyOf(PosixFilePermissions.fromString("rw-------"));
 
 	private static final Set<PosixFilePermission> DIRECTORY = Set.copyOf(PosixFilePermissions.fromString("rwx------"));
+
+	private static final String ROOT = "root";
 
 	private OwnerOnly() {
 	}
@@ -40,12 +43,22 @@ public final class OwnerOnly {
 	}
 
 	/**
-	 * Takes a file away from other users, as is necessary after some backups.
-	 * @return false if they have access, and this process cannot change that
+	 * Takes a file away from its group, to which Kubernetes gives the files of a volume.
+	 * @return false if it belongs to another user, or everybody has had access to it
 	 */
 	public static boolean keepOthersOut(Path file) {
 		try {
-			if (isSupported(file) && !DIRECTORY.containsAll(Files.getPosixFilePermissions(file))) {
+			if (!isSupported(file)) {
+				return true;
+			}
+			PosixFileAttributes found = Files.readAttributes(file, PosixFileAttributes.class);
+			// Nobody else can read a private file of another user, or change its mode.
+			boolean isPlanted = ROOT.equals(System.getProperty("user.name")) && !ROOT.equals(found.owner().getName());
+			if (isPlanted || found.permissions().contains(PosixFilePermission.OTHERS_READ)
+					|| found.permissions().contains(PosixFilePermission.OTHERS_WRITE)) {
+				return false;
+			}
+			if (!DIRECTORY.containsAll(found.permissions())) {
 				Files.setPosixFilePermissions(file, FILE);
 			}
 			return true;

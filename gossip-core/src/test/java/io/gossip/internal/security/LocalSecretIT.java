@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
@@ -207,14 +208,26 @@ class LocalSecretIT {
 
 	@Tag("system")
 	@Test
-	void onlyItsOwnerCanReadTheSecretEvenAfterABackup() throws IOException {
+	void onlyItsOwnerCanReadTheSecretEvenOnAVolumeOfAGroup() throws IOException {
 		LocalSecret.obtain();
 		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(this.file.getParent())))
 			.isEqualTo("rwx------");
 		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(this.file))).isEqualTo("rw-------");
-		chmod(this.file, "rw-r--r--");
+		chmod(this.file, "rw-rw----");
 		LocalSecret.obtain();
 		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(this.file))).isEqualTo("rw-------");
+	}
+
+	@Tag("system")
+	@ParameterizedTest
+	@CsvSource({ "root,rw-r--r--", "nobody,rw-------" })
+	void aSecretThatAnotherUserMayKnowStopsTheStart(String owner, String permissions) throws IOException {
+		LocalSecret.obtain();
+		chmod(this.file, permissions);
+		Files.setOwner(this.file,
+				this.file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(owner));
+		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> start(named("a")))
+			.withMessageContainingAll(this.file.toString(), "another user");
 	}
 
 	@Tag("system")

@@ -1,26 +1,31 @@
 package io.gossip.boot.autoconfigure;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.GossipException;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 
-import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
  * Fails the start of an instance that would work beside its cluster instead of in it. The
- * checks are repeated before it becomes ready, because a runner may have scheduled jobs.
+ * checks are repeated before it becomes ready, because a runner or a listener may have
+ * scheduled jobs.
  */
-final class StrayInstanceCheck implements ApplicationListener<ApplicationReadyEvent>, Ordered {
+final class StrayInstanceCheck implements ApplicationListener<AvailabilityChangeEvent<?>>, Ordered {
 
 	private final GossipNode node;
 
 	private final Environment environment;
+
+	private final AtomicBoolean hasBeenReady = new AtomicBoolean();
 
 	private volatile boolean isRefusalTolerated;
 
@@ -65,7 +70,10 @@ final class StrayInstanceCheck implements ApplicationListener<ApplicationReadyEv
 	}
 
 	@Override
-	public void onApplicationEvent(ApplicationReadyEvent event) {
+	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+		if (event.getState() != ReadinessState.ACCEPTING_TRAFFIC || this.hasBeenReady.getAndSet(true)) {
+			return;
+		}
 		checkReachable();
 		if (this.isRefusalTolerated && needsItsCluster()) {
 			try {
