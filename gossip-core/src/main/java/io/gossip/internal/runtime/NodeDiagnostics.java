@@ -85,7 +85,7 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public List<JobStatus> jobs() {
-		return this.node.components.ownership().jobStatus();
+		return this.node.components.ownership().overview().all();
 	}
 
 	@Override

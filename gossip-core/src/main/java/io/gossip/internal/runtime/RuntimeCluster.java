@@ -69,7 +69,7 @@ final class RuntimeCluster implements GossipCluster {
 
 	@Override
 	public ClusterJobs jobs() {
-		return this.node.components.ownership().jobs();
+		return this.node.components.ownership().api();
 	}
 
 	@Override

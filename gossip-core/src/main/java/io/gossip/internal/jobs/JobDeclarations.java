@@ -1,0 +1,135 @@
+package io.gossip.internal.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.gossip.GossipException;
+import io.gossip.Subscription;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+
+/** The jobs that the application has declared. Any thread may call the methods. */
+public final class JobDeclarations {
+
+	private static final int MAX_JOBS = 500;
+
+	private final Scheduler scheduler;
+
+	private final Callbacks callbacks;
+
+	private final Counters counters;
+
+	private final Runnable onChange;
+
+	private final Map<String, Declaration> declarations = new ConcurrentSkipListMap<>();
+
+	private volatile boolean isUsed;
+
+	public JobDeclarations(Scheduler scheduler, Callbacks callbacks, Counters counters, Runnable onChange) {
+		this.scheduler = scheduler;
+		this.callbacks = callbacks;
+		this.counters = counters;
+		this.onChange = onChange;
+	}
+
+	Subscription add(String name, Duration initialDelay, Timetable timetable,
+			Function<Instant, CompletionStage<?>> task) {
+		// A function that cannot work at all fails the caller instead of the first run.
+		timetable.first(this.scheduler.now());
+		if (!Names.isJob(name)) {
+			throw new IllegalArgumentException("The job name '" + Names.clean(name) + "' must have 1 to "
+					+ Names.MAX_JOB_CHARS + " characters, " + Names.RULE);
+		}
+		if (this.declarations.size() >= MAX_JOBS) {
+			throw new GossipException.LimitReached("jobs", "The job '" + name + "' cannot be scheduled, because there"
+					+ " already are " + MAX_JOBS + " jobs. Let one job do the work of several");
+		}
+		Declaration job = new Declaration(name, timetable, task, this.callbacks.newLane(), this.scheduler.now(),
+				this.scheduler.nanoTime(), initialDelay);
+		this.counters.addJob(name);
+		if (this.declarations.putIfAbsent(name, job) != null) {
+			throw new IllegalArgumentException(
+					"There already is a job named '" + name + "'. Give each job its own name");
+		}
+		this.isUsed = true;
+		this.onChange.run();
+		return () -> {
+			this.declarations.remove(name, job);
+			this.onChange.run();
+		};
+	}
+
+	Declaration require(String name) {
+		Declaration job = this.declarations.get(name);
+		if (job == null) {
+			throw new IllegalArgumentException("This instance declares no job named '" + Names.clean(name)
+					+ "'. Its enabled jobs are " + names()
+					+ ". Check the name, or ask later if Spring has yet to declare the @ClusterScheduled methods");
+		}
+		return job;
+	}
+
+	/** Returns the names of the jobs whose initial delay has not passed. */
+	public Stream<String> delayed(long nowNanos, long joinedNanos) {
+		return declarations().stream().filter((job) -> {
+			long waitedNanos = Math.max(0, Math.min(nowNanos - joinedNanos, nowNanos - job.declaredNanos));
+			return Duration.ofNanos(waitedNanos).compareTo(job.initialDelay) < 0;
+		}).map(Declaration::name);
+	}
+
+	/** Returns from when a job is overdue if its current run goes on, or null. */
+	public @Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
+		Declaration job = this.declarations.get(running.job());
+		return (job != null) ? job.timetable.deadlineOf(running, due) : due;
+	}
+
+	/** Returns whether the application has ever declared a job. */
+	public boolean isUsed() {
+		return this.isUsed;
+	}
+
+	Collection<Declaration> declarations() {
+		return this.declarations.values();
+	}
+
+	/** Returns a live view of the names of the jobs, in alphabetical order. */
+	public Set<String> names() {
+		return this.declarations.keySet();
+	}
+
+	boolean isDeclared(Declaration job) {
+		return job.equals(this.declarations.get(job.name));
+	}
+
+	/**
+	 * A job of this application.
+	 *
+	 * @param name its name
+	 * @param timetable its scheduled times
+	 * @param task runs it for a scheduled time
+	 * @param lane its own lane, so that it delays no other job
+	 * @param declared when the application declared it
+	 * @param declaredNanos the same, by the monotonic clock
+	 * @param initialDelay how long this instance leaves it to the others
+	 */
+	record Declaration(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task,
+			Callbacks.Lane lane, Instant declared, long declaredNanos, Duration initialDelay) {
+
+		@Override
+		public String toString() {
+			return "job '" + this.name + "'";
+		}
+
+	}
+
+}
