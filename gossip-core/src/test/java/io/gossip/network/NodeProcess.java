@@ -23,6 +23,7 @@ import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.SlowMachine;
 
@@ -61,7 +62,9 @@ public final class NodeProcess {
 				builder.set(textSetting(parts[0]), parts[1]);
 			}
 		}
-		this.node = builder.build();
+		// The hosts of a test have one home directory, through which they would share
+		// values.
+		this.node = builder.set(Settings.VALUES_STORE, ValueStorage.MEMORY).build();
 		this.cluster = this.node.cluster();
 		this.topic = this.cluster.topic("lab", Codec.string());
 		this.topic.subscribe((message) -> this.received.add(message.payload()));
