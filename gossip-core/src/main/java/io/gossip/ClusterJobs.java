@@ -29,10 +29,18 @@ import org.jspecify.annotations.Nullable;
  * continues a run that another instance may have repeated.
  *
  * <p>
- * All methods are thread-safe, and only {@link #runNow} blocks. Jobs can be declared
- * before the node starts.
+ * All methods are thread-safe, and only {@code runNow}, {@code pause} and {@code resume}
+ * block. Jobs can be declared before the node starts.
  */
 public interface ClusterJobs {
+
+	/**
+	 * Returns a view whose {@code schedule} methods give each job a timeout. A run that
+	 * lasts longer is interrupted, logged with the stack of its thread and counted as
+	 * failed. If it ignores the interrupt, the next run waits for it, and the node warns.
+	 * @param timeout at least 100 ms, which is checked when a job is declared
+	 */
+	ClusterJobs withTimeout(Duration timeout);
 
 	/**
 	 * Declares a job that runs at the times of a calendar, such as a cron expression. If
@@ -83,22 +91,80 @@ public interface ClusterJobs {
 	 * Asks the owner of a job for one extra run, and waits up to ten seconds until it has
 	 * received the request. The run begins when no other run of the job is going on, and
 	 * serves all requests that have waited for it. It receives the current time, does not
-	 * move the schedule and is never repeated. A waiting request is lost if the owner
-	 * crashes or hands the job over. Do not call this during startup, when a job may not
-	 * be declared or have an owner yet.
+	 * move the schedule and is never repeated. A waiting request moves with its job, but
+	 * is lost if the owner crashes or has no successor, or if the job is paused. Do not
+	 * call this during startup, when a job may not be declared or have an owner yet.
 	 * @param name a job that this instance declares
 	 * @return the owner, which may be this node, or during a handover its successor
 	 * @throws IllegalArgumentException if this instance does not declare the job
-	 * @throws IllegalStateException if the node has not joined, or has left
+	 * @throws IllegalStateException if the job is paused, or the node has not joined or
+	 * has left
 	 * @throws GossipException if the job has no owner, or the owner has not confirmed the
 	 * request, in which case it may still arrive
 	 */
 	Member runNow(String name);
 
 	/**
-	 * Like {@link #runNow}, but without blocking.
+	 * Like {@link #runNow(String)}, but the job receives the given time, so that it can
+	 * repeat a run that has failed or was skipped. Requests for different times each get
+	 * a run, in the order of their arrival.
+	 * @param time a time from 1970 until now, or null for that at which the run begins
+	 * @throws IllegalArgumentException if the time is outside that range
+	 * @throws IllegalStateException if a time is given, and an instance of a version that
+	 * cannot honor it declares the job
+	 * @throws GossipException.LimitReached if 100 requests for the job are already
+	 * waiting
+	 */
+	Receipt runNow(String name, @Nullable Instant time);
+
+	/**
+	 * Like {@link #runNow(String)}, but without blocking.
 	 * @throws IllegalArgumentException if this instance does not declare the job
 	 */
 	CompletionStage<Member> runNowAsync(String name);
+
+	/**
+	 * Pauses a job in the whole service, and waits up to twelve seconds until that is
+	 * saved and the owner has confirmed it. No run begins after this method has returned,
+	 * but one that is going on finishes. The pause lasts until {@link #resume}, and is
+	 * saved like the {@link ClusterValues}.
+	 * @param name a job that this instance declares
+	 * @throws IllegalArgumentException if this instance does not declare the job
+	 * @throws IllegalStateException if the node has not joined or has left, or an
+	 * instance of a version that cannot honor a pause declares the job
+	 * @throws GossipException if the owner has not confirmed the pause, which then takes
+	 * effect when it arrives
+	 */
+	PauseResult pause(String name);
+
+	/**
+	 * Ends the pause of a job, which then waits for its next time. This method waits like
+	 * {@link #pause}, but reports a missing confirmation in its result. It has no effect
+	 * on a job that is not paused.
+	 * @throws IllegalArgumentException if this instance does not declare the job
+	 * @throws IllegalStateException if the node has not joined, or has left
+	 */
+	PauseResult resume(String name);
+
+	/**
+	 * A request for a run that has been accepted.
+	 *
+	 * @param owner the instance that has accepted it
+	 * @param mustWait whether another run of the job was going on, for which it waits
+	 */
+	record Receipt(Member owner, boolean mustWait) {
+	}
+
+	/**
+	 * The result of pausing or resuming a job.
+	 *
+	 * @param isConfirmed whether the owner has confirmed the change
+	 * @param problem why it has not, or why the change may not survive a stop of all
+	 * members, or null
+	 * @param skippedTime the latest scheduled time that a pause which has just ended has
+	 * skipped, or null
+	 */
+	record PauseResult(boolean isConfirmed, @Nullable String problem, @Nullable Instant skippedTime) {
+	}
 
 }

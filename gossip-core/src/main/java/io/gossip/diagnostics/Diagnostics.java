@@ -1,6 +1,7 @@
 package io.gossip.diagnostics;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 import io.gossip.GossipException;
@@ -20,6 +21,9 @@ public interface Diagnostics {
 
 	/** Returns the jobs that any instance of this node's service declares, by name. */
 	List<JobStatus> jobs();
+
+	/** Returns one of the {@link #jobs()}, without describing the others. */
+	Optional<JobStatus> job(String name);
 
 	/** Returns how the node encrypts its packets. */
 	SecurityStatus security();

@@ -20,10 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param nextTime the first scheduled time for which a run has yet to begin, which may be
  * in the past, or null if there is none or it is not known yet
  * @param overdue how long ago the next run should have begun, or zero
+ * @param schedule the schedule and timeout in words, by the owner's declaration if it is
+ * known, or null
+ * @param runningFor how long the current run has lasted, even beyond its timeout, or null
+ * if none is going on
+ * @param pause the job's pause, during which it has no next time and is not overdue, or
+ * null
  * @see io.gossip.ClusterJobs
  */
 public record JobStatus(String name, @Nullable Member owner, boolean awaitsInitialDelay, @Nullable Run lastRun,
-		@Nullable Instant nextTime, Duration overdue) {
+		@Nullable Instant nextTime, Duration overdue, @Nullable String schedule, @Nullable Duration runningFor,
+		@Nullable Pause pause) {
 
 	/** How a run has ended. */
 	public enum Outcome {
@@ -34,7 +41,7 @@ public record JobStatus(String name, @Nullable Member owner, boolean awaitsIniti
 		/** The job has returned. */
 		SUCCEEDED,
 
-		/** The job has thrown an exception. */
+		/** The job has thrown an exception, or exceeded its timeout. */
 		FAILED,
 
 		/** The instance has gone before the run had finished. */
@@ -53,9 +60,21 @@ public record JobStatus(String name, @Nullable Member owner, boolean awaitsIniti
 	 * @param duration how long the run took, or null if it has not finished
 	 * @param instance the name of the member that ran the job
 	 * @param outcome how the run has ended
+	 * @param failure the class of the exception or the timeout of a failed run, or null.
+	 * The log of its instance has the rest.
 	 */
 	public record Run(Instant scheduledTime, Instant startTime, @Nullable Duration duration, String instance,
-			Outcome outcome) {
+			Outcome outcome, @Nullable String failure) {
+	}
+
+	/**
+	 * The pause of a job.
+	 *
+	 * @param since when it was requested
+	 * @param instance the name of the member on which it was requested
+	 * @param user who has requested it, or null if that is not known
+	 */
+	public record Pause(Instant since, String instance, @Nullable String user) {
 	}
 
 }

@@ -109,8 +109,8 @@ public enum GossipMeters implements MeterDocumentation {
 			Tags.SERVICE, Tags.NAME),
 
 	JOB_FAILURES("gossip.jobs.failures", Meter.Type.COUNTER, null,
-			"Runs of a scheduled job that have thrown an exception or been abandoned on this instance", Tags.SERVICE,
-			Tags.NAME),
+			"Runs of a scheduled job that have thrown an exception, timed out or been abandoned on this instance",
+			Tags.SERVICE, Tags.NAME),
 
 	JOB_LATENESS("gossip.jobs.lateness", Meter.Type.TIMER, null,
 			"Time from the first scheduled time that a run serves to its start on this instance", Tags.SERVICE,
@@ -118,6 +118,9 @@ public enum GossipMeters implements MeterDocumentation {
 
 	JOB_OVERDUE("gossip.jobs.overdue", Meter.Type.GAUGE, "seconds",
 			"How long a scheduled job has been due without a run beginning on any instance", Tags.SERVICE, Tags.NAME),
+
+	JOB_RUNNING("gossip.jobs.running", Meter.Type.GAUGE, "seconds",
+			"How long the current run of a scheduled job has lasted on any instance, or 0", Tags.SERVICE, Tags.NAME),
 
 	ZONES_UNREACHABLE("gossip.zones.unreachable", Meter.Type.GAUGE, null, "Zones in which no member answers"),
 

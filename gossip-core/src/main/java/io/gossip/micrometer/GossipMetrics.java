@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
@@ -18,6 +19,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
+import io.gossip.diagnostics.JobStatus;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.SentinelStatus;
 import io.gossip.internal.counters.Counter;
@@ -36,6 +38,7 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the meters of one node to any number of Micrometer registries.
@@ -238,7 +241,8 @@ public final class GossipMetrics implements MeterBinder {
 		Counters.JobCounts counts = Objects.requireNonNull(this.counters.jobs().get(name));
 		counter(registry, GossipMeters.JOB_RUNS, own, (self) -> counts.runs().get());
 		counter(registry, GossipMeters.JOB_FAILURES, own, (self) -> counts.failures().get());
-		gauge(registry, GossipMeters.JOB_OVERDUE, own, (node) -> overdueSeconds(node, name));
+		gauge(registry, GossipMeters.JOB_OVERDUE, own, (node) -> seconds(node, name, JobStatus::overdue));
+		gauge(registry, GossipMeters.JOB_RUNNING, own, (node) -> seconds(node, name, JobStatus::runningFor));
 		latenessTimersOf(name).addIfAbsent(timer(GossipMeters.JOB_LATENESS).tags(own).register(registry));
 	}
 
@@ -246,13 +250,8 @@ public final class GossipMetrics implements MeterBinder {
 		return this.latenessTimers.computeIfAbsent(job, (absent) -> new CopyOnWriteArrayList<>());
 	}
 
-	private static double overdueSeconds(GossipNode node, String name) {
-		return node.diagnostics()
-			.jobs()
-			.stream()
-			.filter((job) -> job.name().equals(name))
-			.mapToDouble((job) -> job.overdue().toMillis() / 1000.0)
-			.sum();
+	private static double seconds(GossipNode node, String job, Function<JobStatus, @Nullable Duration> figure) {
+		return node.diagnostics().job(job).map(figure).orElse(Duration.ZERO).toMillis() / 1000.0;
 	}
 
 	private static double eligibleInstances(GossipNode node) {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
@@ -104,6 +105,13 @@ public interface NodeServices {
 	 * @param user who has asked for the change, if that is known
 	 */
 	ValueChange changeValue(String key, @Nullable String value, @Nullable String user);
+
+	/**
+	 * Like {@link ClusterJobs#pause} and {@link ClusterJobs#resume}, but never throws for
+	 * a missing confirmation.
+	 * @param user who has asked for the change, if that is known
+	 */
+	ClusterJobs.PauseResult setJobPaused(String name, boolean isPaused, @Nullable String user);
 
 	/**
 	 * Waits until the node has the cluster's values, or until the join timeout has passed

@@ -71,7 +71,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events", "spi"),
 			layer("internal.values").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
 			layer("internal.gauges").uses(WITHOUT_THE_ENGINE).and("internal.protocol.gauges"),
-			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).with(LOGGING),
+			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).and("spi").with(LOGGING),
 			layer("internal.ownership").uses(WITHOUT_THE_ENGINE).and("internal.jobs").with(LOGGING),
 			layer("internal.comparison").uses(ABOVE_THE_ENGINE).and("internal.events", "internal.topics"),
 			layer("internal.state").uses(WITHOUT_THE_ENGINE)

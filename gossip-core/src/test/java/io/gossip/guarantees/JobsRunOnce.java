@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
+import io.gossip.GossipException;
 import io.gossip.NodeEvent;
 import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.internal.jobs.Timetable;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * stays unserved. Only a crash, a stall or a partition causes a repeated run. A time is
  * served when a run for it or for a later time finishes, and a shutdown that gives up
  * leaves its run unfinished. A fixed delay and an initial delay are kept, and a request
- * causes one extra run unless its job moves.
+ * causes one extra run unless its job moves. No run begins during a confirmed pause.
  */
 final class JobsRunOnce implements Guarantee {
 
@@ -64,6 +65,7 @@ final class JobsRunOnce implements Guarantee {
 			this.jobs.add(new Job(service, "rare", 90, 3, 1));
 			this.jobs.add(new Job(service, "canary", 45, 3, 2));
 			this.jobs.add(new PollingJob(service));
+			this.jobs.add(new ControlledJob(service));
 		}
 	}
 
@@ -221,7 +223,7 @@ final class JobsRunOnce implements Guarantee {
 			this.running.stream().filter(Run::isInterrupted).toList().forEach(Run::finish);
 		}
 
-		private @Nullable String violation() {
+		@Nullable String violation() {
 			dropInterrupted();
 			List<Instance> instances = JobsRunOnce.this.experiment.running(this.service);
 			if (mayHaveLostAllKeepers(instances) || Stream.of(History.Kind.FOUNDING, History.Kind.ALONE)
@@ -353,6 +355,82 @@ final class JobsRunOnce implements Guarantee {
 						+ Duration.between(EPOCH, this.time).toSeconds() + " s on " + this.instance;
 			}
 
+		}
+
+	}
+
+	/**
+	 * A job that an operator pauses and resumes, and whose longer runs ignore their
+	 * timeout.
+	 */
+	private final class ControlledJob extends Job {
+
+		private static final String NAME = "controlled";
+
+		/** When the pause was requested that has been confirmed, or null. */
+		private @Nullable Duration paused;
+
+		/** Since when no pause can be in force, or null. */
+		private @Nullable Duration resumed = Duration.ZERO;
+
+		private ControlledJob(String service) {
+			super(service, NAME, 11, 15, 1);
+			operateLater();
+		}
+
+		@Override
+		void declare(Instance instance) {
+			((NodeJobs) instance.cluster.jobs()).withTimeout(Duration.ofSeconds(4))
+				.declare(NAME, Duration.ZERO, Timetable.of(super::next),
+						(time) -> begin(new Run(instance, time, time.getNano() != 0)));
+		}
+
+		/** The changes are further apart than the clocks, which order them. */
+		private void operateLater() {
+			Experiment world = JobsRunOnce.this.experiment;
+			world.world.after(world.upTo(40).plus(PROMPT), () -> {
+				List<Instance> members = world.running(super.service).stream().filter(Instance::isMember).toList();
+				if (!members.isEmpty()) {
+					operate(members.get(world.random.nextInt(members.size())), this.resumed != null);
+				}
+				operateLater();
+			});
+		}
+
+		private void operate(Instance instance, boolean isPaused) {
+			JobsRunOnce.this.history.log(instance, (isPaused ? "pauses " : "resumes ") + NAME);
+			Duration asked = now();
+			this.paused = null;
+			this.resumed = null;
+			try {
+				boolean isConfirmed = instance.node.gossipNode()
+					.services()
+					.setJobPaused(NAME, isPaused, null)
+					.isConfirmed();
+				this.paused = (isConfirmed && isPaused) ? asked : null;
+				this.resumed = (isConfirmed && !isPaused && !wasDividedSince(asked)) ? now() : null;
+			}
+			catch (GossipException | IllegalStateException ex) {
+				JobsRunOnce.this.history.log(instance, "fails to: " + ex.getMessage());
+			}
+		}
+
+		@Override
+		CompletionStage<?> begin(Run run) {
+			if (this.paused != null && !wasDividedSince(this.paused) && super.founded.compareTo(this.paused) < 0) {
+				JobsRunOnce.this.experiment.fail(run + " begins during a pause");
+			}
+			return super.begin(run);
+		}
+
+		/**
+		 * Nothing is owed until a period has passed since the last pause, or if its end
+		 * may be forgotten.
+		 */
+		@Override
+		boolean isMoving(List<Instance> instances) {
+			return super.isMoving(instances) || this.resumed == null || now().minus(this.resumed).toSeconds() < 13
+					|| wasDividedSince(this.resumed) || super.founded.compareTo(this.resumed) > 0;
 		}
 
 	}

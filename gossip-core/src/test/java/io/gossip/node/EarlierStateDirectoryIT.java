@@ -90,7 +90,7 @@ class EarlierStateDirectoryIT {
 		JobStatus job = node.diagnostics().jobs().get(0);
 		assertThat(job.lastRun())
 			.isEqualTo(new JobStatus.Run(scheduled, Instant.parse("2025-05-15T04:49:42.609467871Z"),
-					Duration.ofMillis(1), "orders-1", JobStatus.Outcome.SUCCEEDED));
+					Duration.ofMillis(1), "orders-1", JobStatus.Outcome.SUCCEEDED, null));
 		assertThat(job.nextTime()).isEqualTo(scheduled.plus(rate));
 		node.close();
 		assertThat(runs).isEmpty();

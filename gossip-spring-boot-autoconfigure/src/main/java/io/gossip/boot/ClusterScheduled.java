@@ -82,7 +82,14 @@ public @interface ClusterScheduled {
 	/** Like {@link #initialDelay}, in the format of {@link #fixedRateString}. */
 	String initialDelayString() default "";
 
-	/** The unit of a rate or delay that is a plain number. */
+	/**
+	 * How long a run may last, in the format of {@link #fixedRateString}, such as
+	 * {@code 10m}. By default there is no limit.
+	 * @see ClusterJobs#withTimeout
+	 */
+	String timeout() default "";
+
+	/** The unit of a rate, delay or timeout that is a plain number. */
 	TimeUnit timeUnit() default TimeUnit.MILLISECONDS;
 
 }

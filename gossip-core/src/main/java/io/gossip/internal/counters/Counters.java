@@ -196,7 +196,7 @@ public final class Counters {
 	 * The counters of one scheduled job.
 	 *
 	 * @param runs the runs that this node has begun
-	 * @param failures the runs that have thrown an exception here or been abandoned here
+	 * @param failures the runs that have failed or been abandoned here
 	 */
 	public record JobCounts(AtomicLong runs, AtomicLong failures) {
 

@@ -42,7 +42,7 @@ public final class JobDeclarations {
 		this.onChange = onChange;
 	}
 
-	Subscription add(String name, Duration initialDelay, Timetable timetable,
+	Subscription add(String name, Duration initialDelay, @Nullable Duration timeout, Timetable timetable,
 			Function<Instant, CompletionStage<?>> task) {
 		// A function that cannot work at all fails the caller instead of the first run.
 		timetable.first(this.scheduler.now());
@@ -54,8 +54,9 @@ public final class JobDeclarations {
 			throw new GossipException.LimitReached("jobs", "The job '" + name + "' cannot be scheduled, because there"
 					+ " already are " + MAX_JOBS + " jobs. Let one job do the work of several");
 		}
+		String schedule = timetable.describe() + ((timeout != null) ? ", timeout " + Timetable.format(timeout) : "");
 		Declaration job = new Declaration(name, timetable, task, this.callbacks.newLane(), this.scheduler.now(),
-				this.scheduler.nanoTime(), initialDelay);
+				this.scheduler.nanoTime(), initialDelay, timeout, Names.fitJob(schedule));
 		this.counters.addJob(name);
 		if (this.declarations.putIfAbsent(name, job) != null) {
 			throw new IllegalArgumentException(
@@ -93,6 +94,20 @@ public final class JobDeclarations {
 		return (job != null) ? job.timetable.deadlineOf(running, due) : due;
 	}
 
+	/** Returns the schedule of a job in words, or null if it is not declared. */
+	public @Nullable String scheduleOf(String name) {
+		Declaration job = this.declarations.get(name);
+		return (job != null) ? job.schedule : null;
+	}
+
+	/**
+	 * Returns the last time that a pause has skipped. It calls the application's
+	 * calendar.
+	 */
+	public @Nullable Instant latestSkipped(JobRecord last, Instant start, Instant end) {
+		return require(last.job()).timetable.latestSkipped(last, start, end);
+	}
+
 	/** Returns whether the application has ever declared a job. */
 	public boolean isUsed() {
 		return this.isUsed;
@@ -121,9 +136,12 @@ public final class JobDeclarations {
 	 * @param declared when the application declared it
 	 * @param declaredNanos the same, by the monotonic clock
 	 * @param initialDelay how long this instance leaves it to the others
+	 * @param timeout how long a run may last, or null
+	 * @param schedule the timetable and the timeout in words
 	 */
 	record Declaration(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task,
-			Callbacks.Lane lane, Instant declared, long declaredNanos, Duration initialDelay) {
+			Callbacks.Lane lane, Instant declared, long declaredNanos, Duration initialDelay,
+			@Nullable Duration timeout, String schedule) {
 
 		@Override
 		public String toString() {

@@ -22,8 +22,13 @@ public interface JobHost {
 	/** Registers a run, or returns null if this node does not own the job. */
 	@Nullable Permit tryBegin(String job);
 
-	/** Returns whether an extra run has been requested, and forgets the request. */
-	boolean takeRequest(String job);
+	/** Removes and returns the oldest request for an extra run, or null. */
+	@Nullable JobRequest takeRequest(String job);
+
+	/**
+	 * Returns the pause of a job, or null while another instance knows a later change.
+	 */
+	@Nullable JobPause pauseOf(String job);
 
 	/** Returns the record with an {@link JobRecord#id()}, such as the name of a job. */
 	@Nullable JobRecord recordOf(String id);
@@ -43,7 +48,11 @@ public interface JobHost {
 		/** Runs code on this thread, where a shutdown can interrupt it. */
 		<T> T run(Supplier<T> code);
 
+		/** Returns whether a shutdown has given up waiting for the run. */
 		boolean isInterrupted();
+
+		/** Interrupts the code that is being {@link #run}, and returns where it was. */
+		StackTraceElement[] timeOut();
 
 		void end();
 

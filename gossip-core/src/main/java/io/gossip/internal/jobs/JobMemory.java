@@ -1,6 +1,6 @@
 package io.gossip.internal.jobs;
 
-import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ public final class JobMemory {
 	private static final Duration RETENTION = Duration.ofDays(30);
 
 	/** A record from further in the future would keep its job from running. */
-	private static final Duration MAX_AHEAD = Duration.ofHours(1);
+	static final Duration MAX_AHEAD = Duration.ofHours(1);
 
 	private static final Duration AHEAD_TOLERATED = Duration.ofMinutes(1);
 
@@ -143,6 +143,9 @@ public final class JobMemory {
 		services().forEach((service) -> all(service).forEach((record) -> entries.add(DataStreams.toBytes((out) -> {
 			out.writeUTF(service);
 			record.write(out);
+			if (!record.details().equals(JobRecord.Details.NONE)) {
+				record.details().write(out);
+			}
 		}))));
 		return entries;
 	}
@@ -159,9 +162,12 @@ public final class JobMemory {
 
 	/** Returns the service and the record of a saved entry, unless it is malformed. */
 	private static Optional<Map.Entry<String, JobRecord>> parse(byte[] entry) {
-		DataInput in = DataStreams.reader(entry);
+		DataInputStream in = DataStreams.reader(entry);
 		try {
-			return Optional.of(Map.entry(DataStreams.readService(in), JobRecord.read(in)));
+			String service = DataStreams.readService(in);
+			JobRecord record = JobRecord.read(in);
+			return Optional
+				.of(Map.entry(service, (in.available() > 0) ? record.with(JobRecord.Details.read(in)) : record));
 		}
 		catch (IOException ex) {
 			return Optional.empty();

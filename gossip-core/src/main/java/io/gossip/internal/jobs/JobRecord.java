@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * @param duration how long the last finished or abandoned run took
  * @param next the first scheduled time after {@code time}, or null if there is none or it
  * depends on the end of the run
+ * @param details what instances of earlier versions neither write nor pass on
  */
 public record JobRecord(String job, Stage stage, Instant time, int attempt, int crashes, int revision, String runner,
-		Instant started, Duration duration, @Nullable Instant next) {
+		Instant started, Duration duration, @Nullable Instant next, Details details) {
 
 	/**
 	 * Any run beats a declaration, and the earliest declaration wins, because the times
@@ -51,17 +52,52 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		.thenComparing((one, other) -> Integer.signum(one.revision - other.revision))
 		.thenComparing(JobRecord::runner)
 		.thenComparing(JobRecord::stage)
-		.thenComparing(JobRecord::next, Comparator.nullsFirst(Comparator.naturalOrder()));
+		.thenComparing(JobRecord::next, Comparator.nullsFirst(Comparator.naturalOrder()))
+		.thenComparing((record) -> !record.details.equals(Details.NONE));
 
 	/** Far enough from the limits of {@link Instant} that no calculation overflows. */
 	public static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
+
+	public JobRecord(String job, Stage stage, Instant time, int attempt, int crashes, int revision, String runner,
+			Instant started, Duration duration, @Nullable Instant next) {
+		this(job, stage, time, attempt, crashes, revision, runner, started, duration, next, Details.NONE);
+	}
 
 	public static JobRecord declared(String job, Instant since, String runner, @Nullable Instant next) {
 		return new JobRecord(job, Stage.DECLARED, since, 0, 0, 0, runner, since, Duration.ZERO, next);
 	}
 
-	static JobRecord requested(JobRecord last, Instant now, String runner) {
-		return new JobRecord(last.job, Stage.RUNNING, now, 0, 0, 0, runner, now, last.usualDuration(), null);
+	/**
+	 * Returns the record of a requested run. Its own time only orders such runs.
+	 * @param previous the record of the last requested run, or null
+	 */
+	static JobRecord requested(JobRecord last, @Nullable JobRecord previous, @Nullable Instant given, Instant now,
+			String runner) {
+		Instant time = (previous == null || previous.time.isBefore(now)) ? now : previous.time.plusNanos(1);
+		return new JobRecord(last.job, Stage.RUNNING, time, 0, 0, 0, runner, now, last.usualDuration(), null,
+				new Details((given != null) ? given : now, null, false));
+	}
+
+	/** Returns the time that the job receives. */
+	public Instant givenTime() {
+		return Objects.requireNonNullElse(this.details.givenTime, this.time);
+	}
+
+	public JobRecord with(Details other) {
+		return new JobRecord(this.job, this.stage, this.time, this.attempt, this.crashes, this.revision, this.runner,
+				this.started, this.duration, this.next, other);
+	}
+
+	/** Returns a later revision of a failed run, which may have outlasted its timeout. */
+	JobRecord failedBy(@Nullable String failure, boolean isGoingOn) {
+		return new JobRecord(this.job, this.stage, this.time, this.attempt, this.crashes, this.revision + 1,
+				this.runner, this.started, this.duration, this.next,
+				new Details(this.details.givenTime, failure, isGoingOn));
+	}
+
+	/** Returns whether the run goes on for as long as its instance works on the job. */
+	public boolean isUnfinished() {
+		return this.stage == Stage.RUNNING || this.details.isGoingOn;
 	}
 
 	boolean isRequested() {
@@ -80,18 +116,18 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 
 	public JobRecord withNext(@Nullable Instant other) {
 		return Objects.equals(other, this.next) ? this : new JobRecord(this.job, this.stage, this.time, this.attempt,
-				this.crashes, this.revision + 1, this.runner, this.started, this.duration, other);
+				this.crashes, this.revision + 1, this.runner, this.started, this.duration, other, this.details);
 	}
 
 	/** Returns the record of a running job whose instance has been asked to stop. */
 	JobRecord stopping() {
 		return new JobRecord(this.job, this.stage, this.time, this.attempt, this.crashes - 1, this.revision + 1,
-				this.runner, this.started, this.duration, this.next);
+				this.runner, this.started, this.duration, this.next, this.details);
 	}
 
 	JobRecord ended(Stage outcome, Instant end, Duration took) {
 		return new JobRecord(this.job, outcome, this.time, this.attempt, this.crashes, this.revision, this.runner,
-				end.minus(took), took, this.next);
+				end.minus(took), took, this.next, this.details);
 	}
 
 	/** Returns how long a run may be expected to take, or zero if that is not known. */
@@ -121,10 +157,9 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 			case FAILED -> JobStatus.Outcome.FAILED;
 			case ABANDONED -> JobStatus.Outcome.ABANDONED;
 		};
-		boolean hasFinished = this.stage == Stage.SUCCEEDED || this.stage == Stage.FAILED;
-		return (outcome != null)
-				? new JobStatus.Run(this.time, this.started, hasFinished ? this.duration : null, this.runner, outcome)
-				: null;
+		boolean hasFinished = (this.stage == Stage.SUCCEEDED || this.stage == Stage.FAILED) && !isRunning;
+		return (outcome != null) ? new JobStatus.Run(givenTime(), this.started, hasFinished ? this.duration : null,
+				this.runner, outcome, this.details.failure) : null;
 	}
 
 	public void write(DataOutput out) throws IOException {
@@ -143,7 +178,7 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		}
 	}
 
-	private static void writeTime(DataOutput out, Instant time) throws IOException {
+	public static void writeTime(DataOutput out, Instant time) throws IOException {
 		out.writeLong(time.getEpochSecond());
 		out.writeInt(time.getNano());
 	}
@@ -155,13 +190,43 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 				readTime(in), Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
 	}
 
-	private static Instant readTime(DataInput in) throws IOException {
+	public static Instant readTime(DataInput in) throws IOException {
 		long seconds = in.readLong();
 		int nanos = in.readInt();
 		if (seconds < 0 || seconds > MAX_TIME.getEpochSecond() || nanos < 0 || nanos > 999_999_999) {
 			throw new IOException("a record of a job has an invalid time");
 		}
 		return Instant.ofEpochSecond(seconds, nanos);
+	}
+
+	/**
+	 * The optional part of a record.
+	 *
+	 * @param givenTime the time that a requested run receives, or null
+	 * @param failure the class of the exception or the timeout of a failed run, or null
+	 * @param isGoingOn whether a run has yet to return after its timeout
+	 */
+	public record Details(@Nullable Instant givenTime, @Nullable String failure, boolean isGoingOn) {
+
+		public static final Details NONE = new Details(null, null, false);
+
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(
+					((this.givenTime != null) ? 1 : 0) | ((this.failure != null) ? 2 : 0) | (this.isGoingOn ? 4 : 0));
+			if (this.givenTime != null) {
+				writeTime(out, this.givenTime);
+			}
+			if (this.failure != null) {
+				out.writeUTF(this.failure);
+			}
+		}
+
+		public static Details read(DataInput in) throws IOException {
+			int flags = in.readByte();
+			return new Details(((flags & 1) != 0) ? readTime(in) : null,
+					((flags & 2) != 0) ? DataStreams.readText(in, "failure", Names::isJob) : null, (flags & 4) != 0);
+		}
+
 	}
 
 	public enum Stage {

@@ -55,7 +55,7 @@ public final class JobRunner {
 		this.warnings = warnings;
 		this.counters = counters;
 		this.started = this.scheduler.now();
-		this.runs = new JobRuns(host, scheduler, counters);
+		this.runs = new JobRuns(host, scheduler, warnings, counters);
 	}
 
 	/**
@@ -71,7 +71,7 @@ public final class JobRunner {
 				continue;
 			}
 			if (last == null) {
-				evaluateSoon(job, plan, null, runner);
+				evaluateSoon(job, plan, null, JobPause.NEVER, runner);
 			}
 			else if (this.host.owns(job.name()) && !this.host.isRunning(job.name())) {
 				serve(job, plan, last, runner);
@@ -82,21 +82,45 @@ public final class JobRunner {
 	/** The schedule and requests take turns, so that neither starves the other. */
 	private void serve(Declaration job, Plan plan, JobRecord last, String runner) {
 		abandonInterruptedRequest(job);
+		JobPause pause = this.host.pauseOf(job.name());
+		if (pause == null || endTimedOutRun(job.name()) || endTimedOutRun(JobRecord.requestId(job.name()))) {
+			return;
+		}
+		if (pause.isActive()) {
+			if (last.stage() == JobRecord.Stage.RUNNING) {
+				evaluateSoon(job, plan, last, pause, runner);
+			}
+			return;
+		}
 		Instant now = this.scheduler.now();
 		boolean mayBeDue = !last.equals(plan.checked) || (last.next() != null && !last.next().isAfter(now));
-		if ((plan.isTurnOfRequests || !mayBeDue) && this.host.takeRequest(job.name())) {
+		JobRequest request = (plan.isTurnOfRequests || !mayBeDue) ? this.host.takeRequest(job.name()) : null;
+		if (request != null) {
 			plan.isTurnOfRequests = false;
-			this.runs.begin(job, last, JobRecord.requested(last, now, runner));
+			JobRecord previous = this.host.recordOf(JobRecord.requestId(job.name()));
+			this.runs.begin(job, last, JobRecord.requested(last, previous, request.time(), now, runner));
 		}
 		else if (mayBeDue) {
 			plan.isTurnOfRequests = true;
-			evaluateSoon(job, plan, last, runner);
+			evaluateSoon(job, plan, last, pause, runner);
 		}
 	}
 
-	private void evaluateSoon(Declaration job, Plan plan, @Nullable JobRecord last, String runner) {
+	private void evaluateSoon(Declaration job, Plan plan, @Nullable JobRecord last, JobPause pause, String runner) {
 		plan.isPending = true;
-		job.lane().execute(() -> evaluate(job, plan, last, runner));
+		job.lane().execute(() -> evaluate(job, plan, last, pause, runner));
+	}
+
+	/**
+	 * Corrects the record of a run that outlasted its timeout until its process ended.
+	 */
+	private boolean endTimedOutRun(String id) {
+		JobRecord run = this.host.recordOf(id);
+		if (run == null || !run.details().isGoingOn()) {
+			return false;
+		}
+		this.host.write(run.failedBy(run.details().failure(), /* isGoingOn= */ false));
+		return true;
 	}
 
 	private void abandonInterruptedRequest(Declaration job) {
@@ -127,13 +151,13 @@ public final class JobRunner {
 	}
 
 	/** Runs in the job's lane. */
-	private void evaluate(Declaration job, Plan plan, @Nullable JobRecord last, String runner) {
+	private void evaluate(Declaration job, Plan plan, @Nullable JobRecord last, JobPause pause, String runner) {
 		Instant now = this.scheduler.now();
 		Instant declared = Collections.max(List.of(job.declared(), this.started, now.minus(MAX_DECLARED)));
 		try {
-			JobRecord next = (last != null) ? job.timetable().advance(last, declared, now, runner)
+			JobRecord next = (last != null) ? job.timetable().advance(last, declared, pause, now, runner)
 					: JobRecord.declared(job.name(), declared, runner, job.timetable().first(declared));
-			this.scheduler.execute(() -> apply(job, plan, last, next));
+			this.scheduler.execute(() -> apply(job, plan, last, pause, next));
 		}
 		catch (Throwable ex) {
 			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
@@ -142,11 +166,11 @@ public final class JobRunner {
 		}
 	}
 
-	private void apply(Declaration job, Plan plan, @Nullable JobRecord last, JobRecord next) {
+	private void apply(Declaration job, Plan plan, @Nullable JobRecord last, JobPause pause, JobRecord next) {
 		plan.isPending = false;
 		this.host.updateSoon();
-		if (!this.host.isMember() || !this.jobs.isDeclared(job)
-				|| !Objects.equals(last, this.host.recordOf(job.name()))) {
+		if (!this.host.isMember() || !this.jobs.isDeclared(job) || !Objects.equals(last, this.host.recordOf(job.name()))
+				|| (last != null && !pause.equals(this.host.pauseOf(job.name())))) {
 			return;
 		}
 		if (last == null) {
@@ -156,7 +180,7 @@ public final class JobRunner {
 			this.runs.begin(job, last, next);
 		}
 		else if (next.stage() != last.stage()) {
-			abandon(job, next);
+			abandon(job, pause, next);
 		}
 		else {
 			plan.checked = next;
@@ -175,10 +199,17 @@ public final class JobRunner {
 		}
 	}
 
-	private void abandon(Declaration job, JobRecord abandoned) {
-		if (this.host.owns(job.name())) {
-			this.host.write(abandoned);
-			this.counters.countJobFailure(job.name());
+	private void abandon(Declaration job, JobPause pause, JobRecord abandoned) {
+		if (!this.host.owns(job.name())) {
+			return;
+		}
+		this.host.write(abandoned);
+		this.counters.countJobFailure(job.name());
+		if (pause.isActive()) {
+			LOGGER.info("The run of {}, which {} did not finish, is not repeated, because the job is paused", job,
+					abandoned.runner());
+		}
+		else {
 			this.warnings.raise(Warning.JOB_ABANDONED, job.name(),
 					"The run of " + job + " was interrupted " + abandoned.attempt() + " times, last at "
 							+ abandoned.runner()

@@ -1,17 +1,25 @@
 package io.gossip.internal.jobs;
 
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.gossip.Subscription;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.jobs.JobDeclarations.Declaration;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,18 +38,24 @@ final class JobRuns {
 	/** A run that begins later than this is logged as made up. */
 	private static final Duration PUNCTUAL = Duration.ofSeconds(1);
 
+	/** How long a run has to return after its timeout, before that is a warning. */
+	private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
+
 	private final JobHost host;
 
 	private final Scheduler scheduler;
+
+	private final Warnings warnings;
 
 	private final Counters counters;
 
 	/** The records of the runs that are going on here. */
 	private final List<JobRecord> unfinished = new ArrayList<>();
 
-	JobRuns(JobHost host, Scheduler scheduler, Counters counters) {
+	JobRuns(JobHost host, Scheduler scheduler, Warnings warnings, Counters counters) {
 		this.host = host;
 		this.scheduler = scheduler;
+		this.warnings = warnings;
 		this.counters = counters;
 	}
 
@@ -63,12 +77,13 @@ final class JobRuns {
 		}
 		this.counters.countJobRun(job.name(), running.isRequested() ? 0 : logLateness(job, last, running));
 		this.unfinished.add(running);
+		Run run = new Run(job, running, permit);
 		var unused = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
 			if (this.host.isMember() && !permit.isInterrupted()) {
-				job.lane().execute(() -> execute(job, running, permit));
+				job.lane().execute(run::execute);
 			}
 			else {
-				finish(running, null, permit);
+				run.finish(null);
 			}
 		});
 	}
@@ -94,43 +109,141 @@ final class JobRuns {
 		return TimeUnit.NANOSECONDS.convert(lateness);
 	}
 
-	/** Runs in the job's lane. */
-	private void execute(Declaration job, JobRecord running, JobHost.Permit permit) {
-		long startNanos = this.scheduler.nanoTime();
-		CompletionStage<?> stage;
-		try {
-			stage = permit.run(() -> job.task().apply(running.time()));
-		}
-		catch (Throwable ex) {
-			stage = CompletableFuture.failedStage(ex);
-		}
-		var unused = stage.whenComplete((result, failure) -> {
-			Duration duration = Duration.ofNanos(this.scheduler.nanoTime() - startNanos);
-			// An interrupted run stays unfinished in the record, so that it is repeated.
-			boolean isFinished = !permit.isInterrupted();
-			JobRecord ended = running.ended((failure != null) ? JobRecord.Stage.FAILED : JobRecord.Stage.SUCCEEDED,
-					this.scheduler.now(), duration.truncatedTo(ChronoUnit.MILLIS));
-			JobRecord complete = running.isRequested() ? ended : job.timetable().onEnded(ended);
-			this.scheduler.execute(() -> finish(running, isFinished ? complete : null, permit));
-			if (failure != null && isFinished) {
-				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", job,
-						running.time(), failure);
-			}
-			else if (running.isRequested() && isFinished) {
-				LOGGER.info("The requested run of {} has succeeded after {} ms", job, duration.toMillis());
-			}
-		});
+	/**
+	 * Names the exception that the job has thrown, without a message, which may be
+	 * secret.
+	 */
+	private static String classOf(Throwable failure) {
+		boolean isWrapper = failure instanceof CompletionException || failure instanceof UndeclaredThrowableException;
+		Throwable cause = failure.getCause();
+		return (isWrapper && cause != null) ? classOf(cause) : Names.fitJob(failure.getClass().getName());
 	}
 
-	private void finish(JobRecord running, @Nullable JobRecord ended, JobHost.Permit permit) {
-		this.unfinished.remove(running);
-		if (ended != null && this.host.isMember()) {
-			this.host.write(ended);
+	/** One run of a job. */
+	private final class Run {
+
+		private final Declaration job;
+
+		private final JobRecord running;
+
+		private final JobHost.Permit permit;
+
+		/** Set by whichever comes first: the end of the run, or its timeout. */
+		private final AtomicBoolean isDecided = new AtomicBoolean();
+
+		private volatile long startNanos;
+
+		private volatile @Nullable Subscription timer;
+
+		/** The record that the timeout has written, or null. */
+		private @Nullable JobRecord timedOut;
+
+		private Run(Declaration job, JobRecord running, JobHost.Permit permit) {
+			this.job = job;
+			this.running = running;
+			this.permit = permit;
 		}
-		if (ended != null && ended.stage() == JobRecord.Stage.FAILED) {
-			this.counters.countJobFailure(ended.job());
+
+		/** Runs in the job's lane. */
+		private void execute() {
+			this.startNanos = JobRuns.this.scheduler.nanoTime();
+			CompletionStage<?> stage;
+			try {
+				stage = this.permit.run(this::call);
+			}
+			catch (Throwable ex) {
+				stage = CompletableFuture.failedStage(ex);
+			}
+			var unused = stage.whenComplete((result, failure) -> onReturn(failure));
 		}
-		permit.end();
+
+		private CompletionStage<?> call() {
+			Duration timeout = this.job.timeout();
+			if (timeout != null) {
+				this.timer = JobRuns.this.scheduler.schedule(timeout.toNanos(), () -> onTimeout(timeout));
+			}
+			return this.job.task().apply(this.running.givenTime());
+		}
+
+		/** Runs in the job's lane. */
+		private void onReturn(@Nullable Throwable failure) {
+			boolean isInTime = this.isDecided.compareAndSet(false, true);
+			// A run that a shutdown has interrupted stays unfinished in the record, so
+			// that it is repeated.
+			boolean isFinished = isInTime && !this.permit.isInterrupted();
+			JobRecord ended = (failure != null) ? end(this.running, JobRecord.Stage.FAILED).failedBy(classOf(failure),
+					/* isGoingOn= */ false) : end(this.running, JobRecord.Stage.SUCCEEDED);
+			JobRuns.this.scheduler.execute(() -> finish(isFinished ? ended : null));
+			if (failure != null && isFinished) {
+				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", this.job,
+						this.running.givenTime(), failure);
+			}
+			else if (this.running.isRequested() && isFinished) {
+				LOGGER.info("The requested run of {} has succeeded after {} ms", this.job, ended.duration().toMillis());
+			}
+		}
+
+		private JobRecord end(JobRecord record, JobRecord.Stage outcome) {
+			Duration duration = Duration.ofNanos(JobRuns.this.scheduler.nanoTime() - this.startNanos);
+			JobRecord ended = record.ended(outcome, JobRuns.this.scheduler.now(),
+					duration.truncatedTo(ChronoUnit.MILLIS));
+			return record.isRequested() ? ended : this.job.timetable().onEnded(ended);
+		}
+
+		/**
+		 * The run counts as failed at once, so that it is not repeated if it never
+		 * returns.
+		 */
+		private void onTimeout(Duration timeout) {
+			if (this.permit.isInterrupted() || !this.isDecided.compareAndSet(false, true)) {
+				return;
+			}
+			String limit = "timeout of " + Timetable.format(timeout);
+			TimeoutException where = new TimeoutException("The stack of the job's thread at the " + limit);
+			where.setStackTrace(this.permit.timeOut());
+			LOGGER.error(
+					"The run of {} for {} has exceeded its {}, and is interrupted. The job runs again at its next time",
+					this.job, this.running.givenTime(), limit, where);
+			this.timedOut = end(this.running, JobRecord.Stage.FAILED).failedBy(limit,
+					/* isGoingOn= */ true);
+			write(this.timedOut);
+			JobRuns.this.counters.countJobFailure(this.job.name());
+			this.timer = JobRuns.this.scheduler.schedule(INTERRUPT_TIMEOUT.toNanos(), () -> JobRuns.this.warnings.raise(
+					Warning.JOB_IGNORES_TIMEOUT, this.job.name(),
+					"The run of " + this.job + " goes on after its " + limit
+							+ ", so the next one waits. It has ignored the interrupt, as a read from a socket does."
+							+ " Restart this instance, and give the call in the logged stack a timeout of its own."));
+		}
+
+		/**
+		 * Ends the run, whose record is null if it has timed out or is to be repeated.
+		 */
+		private void finish(@Nullable JobRecord ended) {
+			JobRuns.this.unfinished.remove(this.running);
+			Subscription pending = this.timer;
+			if (pending != null) {
+				pending.close();
+			}
+			if (this.timedOut != null) {
+				write(end(this.timedOut, JobRecord.Stage.FAILED).failedBy(this.timedOut.details().failure(),
+						/* isGoingOn= */ false));
+				JobRuns.this.warnings.clear(Warning.JOB_IGNORES_TIMEOUT, this.job.name());
+			}
+			else if (ended != null) {
+				write(ended);
+				if (ended.stage() == JobRecord.Stage.FAILED) {
+					JobRuns.this.counters.countJobFailure(ended.job());
+				}
+			}
+			this.permit.end();
+		}
+
+		private void write(JobRecord record) {
+			if (JobRuns.this.host.isMember()) {
+				JobRuns.this.host.write(record);
+			}
+		}
+
 	}
 
 }

@@ -2,6 +2,8 @@ package io.gossip.internal.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,9 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.gossip.ClusterJobs;
+import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.internal.support.NodeCalls;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /** The application's side of scheduled jobs. Any thread may call the methods. */
@@ -26,12 +30,25 @@ public final class NodeJobs implements ClusterJobs {
 
 	private final NodeCalls calls;
 
-	private final Function<String, NodeCalls.Call<Member>> requests;
+	private final Requests requests;
 
-	public NodeJobs(JobDeclarations declarations, NodeCalls calls, Function<String, NodeCalls.Call<Member>> requests) {
+	private final Pauses pauses;
+
+	private final @Nullable Duration timeout;
+
+	public NodeJobs(JobDeclarations declarations, NodeCalls calls, Requests requests, Pauses pauses,
+			@Nullable Duration timeout) {
 		this.declarations = declarations;
 		this.calls = calls;
 		this.requests = requests;
+		this.pauses = pauses;
+		this.timeout = timeout;
+	}
+
+	@Override
+	public NodeJobs withTimeout(Duration limit) {
+		return new NodeJobs(this.declarations, this.calls, this.requests, this.pauses,
+				Collections.min(List.of(limit, MAX_PERIOD)));
 	}
 
 	@Override
@@ -83,21 +100,63 @@ public final class NodeJobs implements ClusterJobs {
 	public Subscription declare(String name, Duration initialDelay, Timetable timetable,
 			Function<Instant, CompletionStage<?>> task) {
 		checkMinimum(name, "initial delay", initialDelay, Duration.ZERO);
-		return this.declarations.add(name, initialDelay, timetable, task);
+		if (this.timeout != null) {
+			checkMinimum(name, "timeout", this.timeout, MIN_PERIOD);
+		}
+		return this.declarations.add(name, initialDelay, this.timeout, timetable, task);
 	}
 
 	@Override
 	public Member runNow(String name) {
-		return this.calls.call(request(name));
+		return runNow(name, null).owner();
+	}
+
+	@Override
+	public Receipt runNow(String name, @Nullable Instant time) {
+		return this.calls.call(request(name, time));
 	}
 
 	@Override
 	public CompletionStage<Member> runNowAsync(String name) {
-		return this.calls.callAsync(request(name));
+		return this.calls.callAsync(request(name, null)).thenApply(Receipt::owner);
 	}
 
-	private NodeCalls.Call<Member> request(String name) {
-		return this.requests.apply(this.declarations.require(name).name());
+	private NodeCalls.Call<Receipt> request(String name, @Nullable Instant time) {
+		JobRequest request = new JobRequest(this.declarations.require(name).name(), time);
+		return (accepted) -> this.requests.send(request, accepted);
+	}
+
+	@Override
+	public PauseResult pause(String name) {
+		PauseResult result = setPaused(name, true, null);
+		if (!result.isConfirmed()) {
+			throw new GossipException(Objects.requireNonNull(result.problem()));
+		}
+		return result;
+	}
+
+	@Override
+	public PauseResult resume(String name) {
+		return setPaused(name, false, null);
+	}
+
+	/** See {@link NodeServices#setJobPaused}. */
+	public PauseResult setPaused(String name, boolean isPaused, @Nullable String user) {
+		return this.pauses.set(this.declarations.require(name).name(), isPaused, user);
+	}
+
+	/** Carries a request to the owner of its job, beginning on the node thread. */
+	public interface Requests {
+
+		void send(JobRequest request, CompletableFuture<Receipt> accepted);
+
+	}
+
+	/** Pauses or resumes a job, and blocks meanwhile. */
+	public interface Pauses {
+
+		PauseResult set(String job, boolean isPaused, @Nullable String user);
+
 	}
 
 }

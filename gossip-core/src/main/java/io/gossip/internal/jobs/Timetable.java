@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
 
+import io.gossip.internal.text.SettingTexts;
+import io.gossip.spi.DescribedCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,28 @@ public abstract class Timetable {
 	/** Returns whether the first run sets the phase of all later times. */
 	abstract boolean beginsAtOnce();
 
+	static String format(Duration duration) {
+		boolean isInMinutes = duration.toMinutesPart() != 0
+				&& duration.equals(Duration.ofMinutes(duration.toMinutes()));
+		return isInMinutes ? duration.toMinutes() + "m" : SettingTexts.format(duration);
+	}
+
+	/** Returns the schedule in words. Any thread may call it. */
+	abstract String describe();
+
+	/** Returns the first time after a pause, given one that the pause has skipped. */
+	@Nullable Instant nextAfterPause(Instant skipped, Instant end) {
+		return next(latest(skipped, end));
+	}
+
+	/** Returns the last time that a pause has skipped, or null if it has skipped none. */
+	@Nullable Instant latestSkipped(JobRecord last, Instant start, Instant end) {
+		if (last.next() != null && !last.next().isAfter(end)) {
+			return latest(last.next(), end);
+		}
+		return (last.stage() == JobRecord.Stage.ABANDONED && last.end().isAfter(start)) ? last.time() : null;
+	}
+
 	/** Returns the first scheduled time after a run, or null if none is known. */
 	@Nullable Instant nextAfter(JobRecord run) {
 		return next(run.time());
@@ -73,16 +97,19 @@ public abstract class Timetable {
 	 * @param last the last record, whose run is not going on anywhere
 	 * @param declared since when this instance has known the job
 	 */
-	JobRecord advance(JobRecord last, Instant declared, Instant now, String runner) {
+	JobRecord advance(JobRecord last, Instant declared, JobPause pause, Instant now, String runner) {
 		if (last.stage() == JobRecord.Stage.RUNNING) {
 			Instant time = latest(last.time(), now);
 			// The attempts add up even if later times have come, because a job that kills
 			// its process may take longer to do so than its period.
-			return (last.crashes() < MAX_CRASHES && last.attempt() < MAX_ATTEMPTS) ? start(last, time, now, runner)
-					: abandon(last, time, now);
+			return (!pause.isActive() && last.crashes() < MAX_CRASHES && last.attempt() < MAX_ATTEMPTS)
+					? start(last, time, now, runner) : abandon(last, time, now);
 		}
 		Instant due = dueAfter(last, declared, now);
-		if (due == null || due.isAfter(now)) {
+		if (due != null && !due.isAfter(pause.skippedUntil())) {
+			due = nextAfterPause(due, pause.skippedUntil());
+		}
+		if (due == null || due.isAfter(now) || pause.isActive()) {
 			return last.withNext(due);
 		}
 		return start(last, isFirstAtOnce(last) ? now : latest(due, now), now, runner);
@@ -138,6 +165,11 @@ public abstract class Timetable {
 			return next(declared);
 		}
 
+		@Override
+		String describe() {
+			return (this.nextTime instanceof DescribedCalendar calendar) ? calendar.description() : "calendar in code";
+		}
+
 		/**
 		 * Searches backwards from now, because millions of times may have been missed.
 		 */
@@ -171,7 +203,7 @@ public abstract class Timetable {
 
 	private static class FixedRate extends Timetable {
 
-		private final Duration rate;
+		final Duration rate;
 
 		private FixedRate(Duration rate) {
 			this.rate = rate;
@@ -185,6 +217,11 @@ public abstract class Timetable {
 		@Override
 		Instant first(Instant declared) {
 			return declared;
+		}
+
+		@Override
+		String describe() {
+			return "fixed rate " + format(this.rate);
 		}
 
 		@Override
@@ -219,6 +256,16 @@ public abstract class Timetable {
 		@Override
 		@Nullable Instant nextAfter(JobRecord run) {
 			return (run.stage() != JobRecord.Stage.RUNNING) ? next(run.end()) : null;
+		}
+
+		@Override
+		String describe() {
+			return "fixed delay " + format(this.rate);
+		}
+
+		@Override
+		@Nullable Instant nextAfterPause(Instant skipped, Instant end) {
+			return next(end);
 		}
 
 		@Override

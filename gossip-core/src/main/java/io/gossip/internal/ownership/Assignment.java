@@ -60,16 +60,38 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 	/** Returns whether the instance that began the last run of a job is still at it. */
 	boolean isRunning(JobRecord record) {
 		Key key = Key.ofJob(record.job());
-		return record.stage() == JobRecord.Stage.RUNNING
-				&& ((this.self.name().equals(record.runner()) && !this.delayed.contains(key))
-						|| present().anyMatch((rival) -> rival.member.name().equals(record.runner())
-								&& (rival.statement.wants(key) || rival.statement.busy().contains(key))));
+		return record.isUnfinished() && ((this.self.name().equals(record.runner()) && !this.delayed.contains(key))
+				|| present().anyMatch((rival) -> rival.member.name().equals(record.runner())
+						&& (rival.statement.wants(key) || rival.statement.busy().contains(key))));
 	}
 
 	/** Returns whether only an initial delay keeps a job from having an owner. */
 	boolean awaitsInitialDelay(Key job) {
 		return assignee(job) == null && ((isCandidate() && this.delayed.contains(job)) || present()
 			.anyMatch((rival) -> rival.statement.isCandidate() && rival.statement.delayed().contains(job)));
+	}
+
+	/** Returns the last statement of another instance, or null if it is not present. */
+	@Nullable Statement statementOf(@Nullable Member member) {
+		return present().filter((rival) -> rival.member.equals(member)).map(Rival::statement).findFirst().orElse(null);
+	}
+
+	/** Returns an instance that declares a job, but can honor no pause or given time. */
+	@Nullable Member findEarlierVersion(Key job) {
+		return present().filter((rival) -> rival.statement.isOfEarlierVersion(job))
+			.map(Rival::member)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/** Throws an {@link IllegalStateException} if there is such an instance. */
+	void refuseEarlierVersion(Key job, String action) {
+		Member earlier = findEarlierVersion(job);
+		if (earlier != null) {
+			throw new IllegalStateException("Cannot " + action + ", because " + earlier.name()
+					+ " declares it with an earlier version of the library, which cannot honor that. Upgrade or"
+					+ " stop that instance");
+		}
 	}
 
 	boolean isCandidate() {

@@ -1,90 +1,221 @@
 package io.gossip.internal.ownership;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
+import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.Topic;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.jobs.JobPause;
+import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.jobs.JobRequest;
+import io.gossip.internal.jobs.NodeJobs;
+import io.gossip.internal.ownership.RequestChannel.Verdict;
 import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries requests for extra runs to the owners of jobs, where they wait for their turn.
- * Only the node thread calls the methods.
+ * Brings requests for extra runs to the owners of jobs, where they wait for their turn.
+ * Only the instance to which a job is assigned accepts one, and it asks its successor
+ * like any other sender. Only the node thread calls the methods.
  */
-final class JobRequests {
+final class JobRequests implements NodeJobs.Requests {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
 	private static final String REMEDY = ". Ask while the application is in service, and not during its startup";
 
+	/** The limit for each job. */
+	private static final int MAX_WAITING = 100;
+
+	/** While a job moves, its instances disagree on the owner for a moment. */
+	private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
+
+	private static final int MAX_ATTEMPTS = 40;
+
+	private final Scheduler scheduler;
+
 	private final RunningWork work;
 
-	private final Topic<String> topic;
+	private final JobOverview overview;
 
-	private final Set<Key> waiting = new TreeSet<>();
+	private final RequestChannel channel;
 
-	JobRequests(Scheduler scheduler, RunningWork work, Topic<String> topic) {
-		this.work = work;
-		this.topic = topic;
-		topic.subscribe((message) -> scheduler.execute(() -> receive(Key.ofJob(message.payload()), message.sender())));
+	/** The requests of each job, the oldest first. No set is empty. */
+	private final Map<Key, Set<JobRequest>> waiting = new TreeMap<>();
+
+	/** How many requests are on their way to a successor. */
+	private int passing;
+
+	JobRequests(Counters counters, JobOverview overview, Topic<String> topic) {
+		this.scheduler = overview.scheduler();
+		this.work = overview.work();
+		this.overview = overview;
+		this.channel = new RequestChannel(this.scheduler, counters, topic, this::receive);
+	}
+
+	@Override
+	public void send(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted) {
+		checkTime(request, this.scheduler.now());
+		attempt(request, accepted, 1);
+	}
+
+	private static void checkTime(JobRequest request, Instant latest) {
+		Instant time = request.time();
+		if (time != null && (time.isAfter(latest) || time.isBefore(Instant.EPOCH))) {
+			throw new IllegalArgumentException("Cannot run " + request + ", because that is "
+					+ (time.isAfter(latest) ? "in the future" : "before 1970") + ". Name a time that has passed");
+		}
+	}
+
+	private void attempt(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted, int attempt) {
+		try {
+			Assignment assignment = this.work.assignment();
+			if (assignment == null) {
+				throw new IllegalStateException(
+						"Cannot run " + request + ", because the node has not joined, or has left" + REMEDY);
+			}
+			Member owner = findOwner(request, assignment);
+			Statement statement = assignment.statementOf(owner);
+			ClusterJobs.Receipt receipt = new ClusterJobs.Receipt(owner, this.overview.isRunning(request.job()));
+			CompletableFuture<Verdict> verdict = (statement == null)
+					? CompletableFuture
+						.completedFuture(receive(request, owner, /* canBeRefused= */ true))
+					: this.channel.ask(owner, request, !statement.isOfEarlierVersion(Key.ofJob(request.job())));
+			var unused = verdict.thenAccept((result) -> {
+				if (result == Verdict.ACCEPTED) {
+					accepted.complete(receipt);
+				}
+				else if (result == Verdict.MOVED && attempt < MAX_ATTEMPTS) {
+					this.scheduler.schedule(RETRY_INTERVAL.toNanos(), () -> attempt(request, accepted, attempt + 1));
+				}
+				else {
+					accepted.completeExceptionally(refusal(request, owner, result));
+				}
+			});
+		}
+		catch (IllegalStateException | GossipException ex) {
+			accepted.completeExceptionally(ex);
+		}
 	}
 
 	/** A successor takes requests even while it waits for the previous owner. */
-	void send(Key job, CompletableFuture<Member> received) {
-		Assignment assignment = this.work.assignment();
-		if (assignment == null) {
-			throw new IllegalStateException(
-					"Cannot run " + job + ", because the node has not joined, or has left" + REMEDY);
+	private Member findOwner(JobRequest request, Assignment assignment) {
+		Key job = Key.ofJob(request.job());
+		JobPause pause = this.overview.pauses().of(job.name());
+		if (pause.isActive()) {
+			throw new IllegalStateException("Cannot run " + request + ", because it is paused "
+					+ JobPauses.describe(pause) + ". Resume it first");
 		}
-		Member owner = assignment.ownerOf(job);
-		if (assignment.isAssigned(job)) {
-			receive(job, assignment.self());
-			received.complete(assignment.self());
+		if (request.time() != null) {
+			assignment.refuseEarlierVersion(job, "run " + request);
 		}
-		else if (owner == null) {
-			throw new GossipException("Cannot run " + job
-					+ ", which has no owner. This instance cannot own it, because " + Objects.requireNonNullElse(
-							assignment.state().ineligibleReason(), "its initial delay has not passed")
+		Member owner = assignment.isAssigned(job) ? assignment.self() : assignment.ownerOf(job);
+		if (owner == null) {
+			throw new GossipException("Cannot run "
+					+ request + ", which has no owner. This instance cannot own it, because " + Objects
+						.requireNonNullElse(assignment.state().ineligibleReason(), "its initial delay has not passed")
 					+ REMEDY);
 		}
-		else {
-			var unused = this.topic.sendAsync(owner, job.name())
-				.thenRun(() -> received.complete(owner))
-				.exceptionally((failure) -> {
-					received.completeExceptionally(new GossipException("The owner of " + job + ", " + owner.name()
-							+ ", has not confirmed the request. It may still run the job,"
-							+ " so check its log before you ask again", failure.getCause()));
-					return null;
-				});
-		}
+		return owner;
 	}
 
-	private void receive(Key job, Member sender) {
+	private static RuntimeException refusal(JobRequest request, Member owner, Verdict verdict) {
+		return switch (verdict) {
+			case PAUSED ->
+				new IllegalStateException("Cannot run " + request + ", because it is paused. Resume it first");
+			case FULL -> new GossipException.LimitReached("job requests", "Cannot run " + request + ", because "
+					+ MAX_WAITING + " requests for it are waiting, which is the limit. Ask again when some have run");
+			case MOVED -> new GossipException("Cannot run " + request + ", because " + owner.name()
+					+ " does not agree that it is the owner. Ask again");
+			case ACCEPTED,
+					SILENT ->
+				new GossipException("The owner of " + request + ", " + owner.name()
+						+ ", has not confirmed the request. It may still run the job, so check its log before you"
+						+ " ask again");
+		};
+	}
+
+	private Verdict receive(JobRequest request, Member sender, boolean canBeRefused) {
+		checkTime(request, JobRecord.MAX_TIME);
+		Key job = Key.ofJob(request.job());
 		Assignment assignment = this.work.assignment();
-		if (assignment != null && assignment.scopes().contains(job) && this.waiting.add(job)) {
-			LOGGER.info("{} has requested an extra run of {}", sender.name(), job);
+		if (assignment == null || !assignment.scopes().contains(job) || (canBeRefused && !assignment.isAssigned(job))) {
+			return Verdict.MOVED;
+		}
+		if (canBeRefused && this.overview.pauses().of(job.name()).isActive()) {
+			return Verdict.PAUSED;
+		}
+		Set<JobRequest> requests = this.waiting.computeIfAbsent(job, (absent) -> new LinkedHashSet<>());
+		if (canBeRefused && requests.size() >= MAX_WAITING && !requests.contains(request)) {
+			return Verdict.FULL;
+		}
+		if (requests.add(request)) {
+			LOGGER.info("{} has requested an extra run of {}", sender.name(), request);
 			this.work.changed();
 		}
+		return Verdict.ACCEPTED;
 	}
 
-	boolean take(Key job) {
-		return this.waiting.remove(job);
+	@Nullable JobRequest take(Key job) {
+		Set<JobRequest> requests = this.waiting.get(job);
+		if (requests == null) {
+			return null;
+		}
+		JobRequest oldest = requests.iterator().next();
+		requests.remove(oldest);
+		if (requests.isEmpty()) {
+			this.waiting.remove(job);
+		}
+		return oldest;
 	}
 
-	/** A request that waited for its job to come back would run at a surprising time. */
-	void dropUnassigned() {
-		for (Key job : List.copyOf(this.waiting)) {
-			if (!this.work.isAssigned(job)) {
-				this.waiting.remove(job);
-				LOGGER.info("Dropping the request to run {}, which this instance does not own any more", job);
+	/**
+	 * Gives up the requests that cannot run here. One that waited for its job to come
+	 * back, or for the end of a pause, would run at a surprising time.
+	 */
+	void review() {
+		for (Key job : List.copyOf(this.waiting.keySet())) {
+			if (this.overview.pauses().of(job.name()).isActive()) {
+				Objects.requireNonNull(this.waiting.remove(job))
+					.forEach((request) -> LOGGER.warn("Dropping the request to run {}, because the job is paused",
+							request));
+			}
+			else if (!this.work.isAssigned(job)) {
+				Objects.requireNonNull(this.waiting.remove(job)).forEach(this::passOn);
 			}
 		}
+	}
+
+	private void passOn(JobRequest request) {
+		CompletableFuture<ClusterJobs.Receipt> accepted = new CompletableFuture<>();
+		this.passing++;
+		var unused = accepted.whenComplete((receipt, failure) -> {
+			this.passing--;
+			this.work.changed();
+			if (failure != null) {
+				LOGGER
+					.warn("The request to run {} was still waiting when this instance gave the job up, and no successor"
+							+ " has confirmed it. Check whether it has run, and if not, ask again", request);
+			}
+		});
+		attempt(request, accepted, 1);
+	}
+
+	/** Returns whether no request is on its way to a successor. */
+	boolean arePassedOn() {
+		return this.passing == 0;
 	}
 
 }

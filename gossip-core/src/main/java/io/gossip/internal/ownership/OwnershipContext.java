@@ -34,14 +34,16 @@ public record OwnershipContext(GossipConfig config, Scheduler scheduler, Warning
 
 	/** Creates the parts that only ownership needs. */
 	public static OwnershipContext of(GossipConfig config, Scheduler scheduler, Callbacks callbacks, Warnings warnings,
-			Counters counters, Supplier<ClusterView> view, NodeCalls calls, Topic<String> requestTopic) {
+			Counters counters, Supplier<ClusterView> view, NodeCalls calls, Topic<String> requestTopic,
+			JobPauses.Store store) {
 		RunningWork work = new RunningWork(scheduler);
-		JobRequests requests = new JobRequests(scheduler, work, requestTopic);
 		JobDeclarations jobs = new JobDeclarations(scheduler, callbacks, counters, work::changed);
+		JobPauses pauses = new JobPauses(config, scheduler, calls, work, jobs, store);
+		JobOverview overview = new JobOverview(scheduler, work, jobs, pauses);
+		JobRequests requests = new JobRequests(counters, overview, requestTopic);
 		return new OwnershipContext(config, scheduler, warnings, counters, work,
-				new NodeOwnership(scheduler, callbacks, work, view), jobs, requests,
-				new JobOverview(scheduler, work, jobs),
-				new NodeJobs(jobs, calls, (job) -> (received) -> requests.send(Key.ofJob(job), received)));
+				new NodeOwnership(scheduler, callbacks, work, view), jobs, requests, overview,
+				new NodeJobs(jobs, calls, requests, pauses, null));
 	}
 
 	List<Key> jobKeys() {

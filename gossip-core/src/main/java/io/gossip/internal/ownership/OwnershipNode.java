@@ -1,6 +1,7 @@
 package io.gossip.internal.ownership;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
@@ -18,6 +19,12 @@ public interface OwnershipNode extends JobMemory.Storage {
 
 	/** Returns whether this node sees members, but has failed to get a snapshot. */
 	boolean lacksSnapshot();
+
+	/**
+	 * Completes when this node has the cluster values, among which are the pauses of
+	 * jobs.
+	 */
+	CompletableFuture<Void> expectValues();
 
 	/**
 	 * Publishes the metadata again, because {@link OwnershipRun#describe} has changed.

@@ -1,9 +1,12 @@
 package io.gossip.internal.ownership;
 
 import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.support.DataStreams;
@@ -28,6 +31,12 @@ record OwnershipReport(String service, long version, long base, long confirmed, 
 		@Nullable Statement statement, List<JobRecord> records) {
 
 	/**
+	 * Begins the optional end of a report, with the terms of jobs and the details of
+	 * records.
+	 */
+	private static final int EXTENSION = 1;
+
+	/**
 	 * Returns whether this only copies records, outside of any exchange between peers.
 	 */
 	boolean isCopy() {
@@ -49,12 +58,35 @@ record OwnershipReport(String service, long version, long base, long confirmed, 
 			for (JobRecord record : this.records) {
 				record.write(out);
 			}
+			writeExtension(out);
 		});
+	}
+
+	private void writeExtension(DataOutput out) throws IOException {
+		Map<String, JobTerms> terms = (this.statement != null) ? this.statement.terms() : Map.of();
+		if (!terms.isEmpty()
+				|| this.records.stream().anyMatch((record) -> !record.details().equals(JobRecord.Details.NONE))) {
+			out.writeByte(EXTENSION);
+			JobTerms.write(out, terms);
+			for (JobRecord record : this.records) {
+				record.details().write(out);
+			}
+		}
+	}
+
+	private OwnershipReport readExtension(DataInput in) throws IOException {
+		Map<String, JobTerms> terms = JobTerms.read(in);
+		List<JobRecord> detailed = new ArrayList<>();
+		for (JobRecord record : this.records) {
+			detailed.add(record.with(JobRecord.Details.read(in)));
+		}
+		return new OwnershipReport(this.service, this.version, this.base, this.confirmed, this.wantsReply,
+				(this.statement != null) ? this.statement.withTerms(terms) : null, detailed);
 	}
 
 	/** Reads a report, and ignores further bytes, which a later version may add. */
 	static OwnershipReport decode(byte[] bytes) throws IOException {
-		DataInput in = DataStreams.reader(bytes);
+		DataInputStream in = DataStreams.reader(bytes);
 		OwnershipReport report = new OwnershipReport(DataStreams.readService(in), in.readLong(), in.readLong(),
 				in.readLong(), in.readBoolean(), in.readBoolean() ? Statement.read(in) : null, new ArrayList<>());
 		if (report.version < 0 || report.base < 0 || report.confirmed < 0) {
@@ -63,7 +95,7 @@ record OwnershipReport(String service, long version, long base, long confirmed, 
 		for (int left = in.readInt(); left > 0; left--) {
 			report.records.add(JobRecord.read(in));
 		}
-		return report;
+		return (in.read() == EXTENSION) ? report.readExtension(in) : report;
 	}
 
 }

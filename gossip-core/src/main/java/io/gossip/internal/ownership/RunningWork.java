@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,11 @@ public final class RunningWork {
 		if (current != null) {
 			current.updateSoon();
 		}
+	}
+
+	@Nullable JobRecord recordOf(String id) {
+		Coordinator current = this.coordinator;
+		return (current != null) ? current.recordOf(id) : null;
 	}
 
 	/** Returns the assignment, or null if this node is not a member. */
@@ -128,6 +134,14 @@ public final class RunningWork {
 		return this.items.stream().anyMatch((item) -> item.key.equals(key));
 	}
 
+	/** Returns the jobs whose runs have been permitted, but have not begun yet. */
+	synchronized Set<Key> starting() {
+		return this.items.stream()
+			.filter((item) -> item.key.isJob() && !item.hasBegun)
+			.map((item) -> item.key)
+			.collect(Collectors.toSet());
+	}
+
 	/** Returns the keys on which work goes on although they are not assigned here. */
 	synchronized Set<Key> busy() {
 		return lost(this.items.stream().map((item) -> item.key));
@@ -182,6 +196,11 @@ public final class RunningWork {
 		 */
 		CompletableFuture<Void> whenDecided(Duration timeout);
 
+		/**
+		 * Completes when a condition holds, or at the timeout. Only for the node thread.
+		 */
+		CompletableFuture<Void> when(BooleanSupplier condition, Duration timeout);
+
 		@Nullable JobRecord recordOf(String id);
 
 	}
@@ -201,6 +220,10 @@ public final class RunningWork {
 		final Assignment begunUnder;
 
 		private @Nullable Thread thread;
+
+		private boolean hasBegun;
+
+		private boolean hasTimedOut;
 
 		private volatile boolean isInterrupted;
 
@@ -224,6 +247,24 @@ public final class RunningWork {
 		private void setThread(@Nullable Thread current) {
 			synchronized (RunningWork.this) {
 				this.thread = current;
+				this.hasBegun = true;
+				if (this.hasTimedOut) {
+					// The interrupt was meant for this run alone.
+					Thread.interrupted();
+				}
+			}
+		}
+
+		@Override
+		public StackTraceElement[] timeOut() {
+			synchronized (RunningWork.this) {
+				if (this.thread == null) {
+					return new StackTraceElement[0];
+				}
+				StackTraceElement[] stack = this.thread.getStackTrace();
+				this.hasTimedOut = true;
+				RunningWork.this.scheduler.interrupt(this.thread);
+				return stack;
 			}
 		}
 

@@ -3,6 +3,8 @@ package io.gossip.internal.ownership;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -24,12 +26,14 @@ import io.gossip.internal.support.DataStreams;
  * assigned to it
  * @param roster the identities of the other instances that may hold keys. It is empty
  * unless the sender is established and the receiver is not.
+ * @param terms those of the declared jobs. They are absent from the statements of earlier
+ * versions, and travel at the end of the report.
  */
 record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse, Set<Key> scopes, Set<Key> delayed,
-		Set<Key> busy, Set<NodeId> roster) {
+		Set<Key> busy, Set<NodeId> roster, Map<String, JobTerms> terms) {
 
 	/** The statement of an instance that takes no part. */
-	static final Statement NONE = new Statement(false, false, false, Set.of(), Set.of(), Set.of(), Set.of());
+	static final Statement NONE = new Statement(false, false, false, Set.of(), Set.of(), Set.of(), Set.of(), Map.of());
 
 	boolean wants(Key key) {
 		return this.isCandidate && this.scopes.contains(key.scope()) && !this.delayed.contains(key);
@@ -41,7 +45,26 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 
 	Statement with(Set<Key> otherBusy, Set<NodeId> otherRoster) {
 		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
-				otherBusy, otherRoster);
+				otherBusy, otherRoster, this.terms);
+	}
+
+	Statement withTerms(Map<String, JobTerms> other) {
+		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
+				this.busy, this.roster, other);
+	}
+
+	/**
+	 * Returns whether the sender declares a job, but knows neither pauses nor given
+	 * times.
+	 */
+	boolean isOfEarlierVersion(Key job) {
+		return this.scopes.contains(job) && !this.terms.containsKey(job.name());
+	}
+
+	/** Returns the timestamp of the last pause or resumption that the sender obeys. */
+	Instant pauseChanged(Key job) {
+		JobTerms stated = this.terms.get(job.name());
+		return (stated != null) ? stated.pauseChanged() : Instant.EPOCH;
 	}
 
 	void write(DataOutput out) throws IOException {
@@ -72,7 +95,8 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 		for (int left = in.readInt(); left > 0; left--) {
 			roster.add(DataStreams.readId(in));
 		}
-		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, delayed, busy, roster);
+		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, delayed, busy, roster,
+				Map.of());
 	}
 
 	private static Set<Key> readKeys(DataInput in) throws IOException {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -86,6 +87,11 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 	@Override
 	public List<JobStatus> jobs() {
 		return this.node.components.ownership().overview().all();
+	}
+
+	@Override
+	public Optional<JobStatus> job(String name) {
+		return this.node.components.ownership().overview().find(name);
 	}
 
 	@Override

@@ -34,6 +34,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.gauges.NodeGauges;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.monitor.SuspicionRate;
+import io.gossip.internal.ownership.JobPauses;
 import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -113,14 +114,15 @@ public final class NodeRuntime {
 		ClusterEvents events = new ClusterEvents(callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
 		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
+		NodeValues values = new NodeValues(scheduler, this.calls, callbacks, adapter);
 		this.components = new NodeComponents(config, scheduler, seeds, valueSites, engines, counters, warnings,
 				callbacks, this.calls, new NodeMetadata(config), new AtomicReference<>(Set.of()),
 				new SuspicionRate(scheduler::nanoTime), events, topics,
-				new Sentinels(config, scheduler, this.cluster, topics),
-				new NodeValues(scheduler, this.calls, callbacks, adapter),
+				new Sentinels(config, scheduler, this.cluster, topics), values,
 				new NodeGauges(config, scheduler, callbacks, adapter),
 				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view, this.calls,
-						topics.reserved("jobs", Codec.string(), (member) -> false)));
+						topics.reserved("jobs", Codec.string(), (member) -> false),
+						new JobPauses.Store(values.pauses(), values::changePause)));
 	}
 
 	/**

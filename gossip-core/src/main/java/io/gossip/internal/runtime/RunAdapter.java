@@ -72,6 +72,11 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	}
 
 	@Override
+	public CompletableFuture<Void> expectValues() {
+		return this.run.savedValues.expect();
+	}
+
+	@Override
 	public void publishMetadata() {
 		this.run.metadata.publish();
 	}

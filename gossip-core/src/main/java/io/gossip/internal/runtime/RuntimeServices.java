@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterJobs;
 import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.NodePhase;
@@ -105,6 +106,11 @@ public final class RuntimeServices implements NodeServices {
 	@Override
 	public ValueChange changeValue(String key, @Nullable String value, @Nullable String user) {
 		return this.node.values().change(key, value, user);
+	}
+
+	@Override
+	public ClusterJobs.PauseResult setJobPaused(String name, boolean isPaused, @Nullable String user) {
+		return this.node.ownership().api().setPaused(name, isPaused, user);
 	}
 
 	@Override

@@ -106,6 +106,12 @@ public enum Warning {
 	/** A run of a scheduled job was interrupted too often. */
 	JOB_ABANDONED(Duration.ofMinutes(10)),
 
+	/** A run goes on although its timeout has interrupted it. */
+	JOB_IGNORES_TIMEOUT(null),
+
+	/** An instance of an earlier version may run a job that is paused. */
+	JOB_PAUSE_IGNORED(null),
+
 	/** The memory of scheduled jobs is full. */
 	TOO_MANY_JOBS(Duration.ofMinutes(10)),
 

@@ -48,6 +48,11 @@ public final class Names {
 		return !name.isEmpty() && name.length() <= MAX_SERVICE_BYTES && isValid(name);
 	}
 
+	/** Cuts a description, so that it follows the rule for the names of jobs. */
+	public static String fitJob(String text) {
+		return clean(text.substring(0, Math.min(text.length(), MAX_JOB_CHARS)));
+	}
+
 	public static boolean isJob(String name) {
 		return !name.isEmpty() && name.length() <= MAX_JOB_CHARS && isValid(name);
 	}

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
@@ -53,6 +54,9 @@ public final class NodeValues implements ClusterValues, RunListener {
 
 	private final SortedMap<String, ClusterValue> values = new ConcurrentSkipListMap<>();
 
+	/** The pauses of jobs, by what follows {@link Values#PAUSE_PREFIX} in their keys. */
+	private final Map<String, ClusterValue> pauses = new ConcurrentHashMap<>();
+
 	/** The values of the previous run, until the node has joined again. */
 	private final SortedMap<String, ClusterValue> before = new TreeMap<>();
 
@@ -86,7 +90,11 @@ public final class NodeValues implements ClusterValues, RunListener {
 	public void started(Map<String, ClusterValue> initial) {
 		this.before.putAll(this.values);
 		this.values.clear();
-		this.values.putAll(initial);
+		initial.forEach((key, value) -> {
+			if (!keepPause(key, value)) {
+				this.values.put(key, value);
+			}
+		});
 		changed();
 	}
 
@@ -105,6 +113,9 @@ public final class NodeValues implements ClusterValues, RunListener {
 	@Override
 	public void onValue(ClusterValueChanged change) {
 		ClusterValue value = Values.valueAfter(change);
+		if (keepPause(change.key(), value)) {
+			return;
+		}
 		ClusterValue old = (value != null) ? this.values.put(change.key(), value) : this.values.remove(change.key());
 		changed();
 		if (old != null && old.value().equals(change.newValue())) {
@@ -118,6 +129,27 @@ public final class NodeValues implements ClusterValues, RunListener {
 		if (this.node.phase() == NodePhase.JOINED) {
 			this.logged.publish(change);
 		}
+	}
+
+	/** Returns false if a value is one of the application. */
+	private boolean keepPause(String key, @Nullable ClusterValue value) {
+		boolean isPause = key.startsWith(Values.PAUSE_PREFIX);
+		if (isPause) {
+			this.pauses.compute(key.substring(Values.PAUSE_PREFIX.length()), (id, old) -> value);
+		}
+		return isPause;
+	}
+
+	/** Returns a live view of the pauses of jobs. */
+	public Map<String, ClusterValue> pauses() {
+		return Collections.unmodifiableMap(this.pauses);
+	}
+
+	/**
+	 * Changes one of the {@link #pauses()}, and returns why that may not last, or null.
+	 */
+	public @Nullable String changePause(String id, String value, @Nullable String user) {
+		return save(Values.PAUSE_PREFIX + id, value, user).unsaved();
 	}
 
 	private static void log(ClusterValueChanged change) {
@@ -205,6 +237,10 @@ public final class NodeValues implements ClusterValues, RunListener {
 	/** See {@link NodeServices#changeValue}. */
 	public ValueChange change(String key, @Nullable String value, @Nullable String user) {
 		check(key, value);
+		return save(key, value, user);
+	}
+
+	private ValueChange save(String key, @Nullable String value, @Nullable String user) {
 		Written written = this.calls.call(
 				(result) -> result.complete(new Written(get(key).orElse(null), this.node.putValue(key, value, user))));
 		boolean isDone = this.scheduler.awaitQuietly(written.unsaved, SAVE_TIMEOUT);
@@ -227,6 +263,9 @@ public final class NodeValues implements ClusterValues, RunListener {
 		if (!Values.isKey(key)) {
 			throw new IllegalArgumentException("The key '" + printable(key) + "' has " + keyBytes
 					+ " bytes of UTF-8, but must have 1 to " + WireLimits.MAX_VALUE_KEY_BYTES + ", " + Names.RULE);
+		}
+		if (key.startsWith(Values.PAUSE_PREFIX)) {
+			throw new IllegalArgumentException("The key '" + key + "' is reserved. Choose another prefix");
 		}
 		if (valueBytes > WireLimits.MAX_VALUE_BYTES - keyBytes) {
 			throw new IllegalArgumentException("The value of '" + key + "' has " + valueBytes

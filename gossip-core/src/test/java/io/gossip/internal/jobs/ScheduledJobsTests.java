@@ -798,7 +798,7 @@ class ScheduledJobsTests {
 	}
 
 	@Test
-	void aSuccessorWaitsForARequestedRunAndAWaitingRequestDoesNotComeBackWithTheJob() {
+	void aSuccessorWaitsForARequestedRunAndTakesOverAWaitingRequest() {
 		this.fleet = new Fleet(lasting(20, Duration.ZERO, Timetable.of(every(HOUR, MINUTE))));
 		this.fleet.start(2).runUntil(minute(0.9));
 		SimulatedNode old = owner();
@@ -809,7 +809,8 @@ class ScheduledJobsTests {
 		this.fleet.run(60);
 		old.gossipNode().setInstanceStatus(InstanceStatus.UP);
 		this.fleet.run(10);
-		assertThat(secondsBetweenStarts()).containsExactly(20L);
+		assertThat(secondsBetweenStarts()).containsExactly(20L, 20L);
+		assertThat(this.runs.subList(1, 3)).extracting(Run::node).doesNotContain(old);
 	}
 
 	@Test

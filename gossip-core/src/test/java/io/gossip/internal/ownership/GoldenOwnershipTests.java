@@ -17,7 +17,9 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
+import io.gossip.internal.jobs.JobPause;
 import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.Golden;
@@ -59,12 +61,31 @@ class GoldenOwnershipTests {
 		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
 		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
 				new Statement(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
-						Set.of(Key.ofJob("report")), Set.of(Key.of("shard-1")), Set.of(new NodeId(77))),
+						Set.of(Key.ofJob("report")), Set.of(Key.of("shard-1")), Set.of(new NodeId(77)), Map.of()),
 				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 3, 2, 1, "a", time.plusSeconds(6),
 						Duration.ofMillis(1500), time.plusSeconds(60))));
 		byte[] bytes = report.encode();
 		new Golden().add("report", bytes).add("long-key", Key.of("k".repeat(300)).name()).assertMatches("ownership-v1");
 		assertThat(OwnershipReport.decode(Arrays.copyOf(bytes, bytes.length + 4))).isEqualTo(report);
+	}
+
+	@Test
+	void theTermsOfJobsAndTheDetailsOfRecordsFollowWhatAnEarlierVersionReads() throws IOException {
+		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
+		JobRecord record = new JobRecord("report", JobRecord.Stage.FAILED, time, 0, 0, 1, "a", time, Duration.ZERO,
+				null);
+		OwnershipReport plain = new OwnershipReport("orders", 9, 5, 3, true, Statement.NONE, List.of(record));
+		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
+				Statement.NONE.withTerms(Map.of("report", new JobTerms("fixed rate 1h", time))),
+				List.of(record.with(new JobRecord.Details(time.minusSeconds(60), "timeout of 1s", true))));
+		assertThat(report.encode()).startsWith(plain.encode());
+		assertThat(OwnershipReport.decode(report.encode())).isEqualTo(report);
+
+		Golden golden = new Golden().add("report", report.encode());
+		golden.add("pause-key", Values.PAUSE_PREFIX + JobPauses.idOf("orders", "report"))
+			.add("paused", JobPause.PAUSED)
+			.add("resumed", JobPause.resumed(time));
+		golden.assertMatches("job-control");
 	}
 
 }

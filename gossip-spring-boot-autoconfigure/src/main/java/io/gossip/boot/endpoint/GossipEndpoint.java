@@ -14,7 +14,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import io.gossip.ClusterView;
-import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
@@ -37,19 +36,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.util.Assert;
 
 /**
  * An {@link Endpoint @Endpoint} that shows the cluster as this node knows it, including
  * addresses and metadata. If {@code management.endpoint.gossip.access} is
- * {@code unrestricted}, it can also run a job, and make the node leave and rejoin.
+ * {@code unrestricted}, it can also run, pause and resume a job, and make the node leave
+ * and rejoin.
  */
 @Endpoint(id = "gossip", defaultAccess = Access.READ_ONLY)
 class GossipEndpoint {
@@ -79,16 +77,19 @@ class GossipEndpoint {
 
 	private final @Nullable SharedCaches caches;
 
+	private final JobActions jobs;
+
 	private final boolean showsValues;
 
 	GossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle, EffectiveSettings settings,
-			CallTargets targets, @Nullable SharedCaches caches, boolean showsValues) {
+			CallTargets targets, @Nullable SharedCaches caches, JobActions jobs, boolean showsValues) {
 		this.node = node;
 		this.events = events;
 		this.lifecycle = lifecycle;
 		this.settings = settings;
 		this.targets = targets;
 		this.caches = caches;
+		this.jobs = jobs;
 		this.showsValues = showsValues;
 	}
 
@@ -164,12 +165,14 @@ class GossipEndpoint {
 	}
 
 	/**
-	 * Makes the node leave or rejoin while the application keeps running, or asks the
-	 * owner of a job for an extra run.
-	 * @param job the name of the job to run
+	 * Makes the node leave or rejoin while the application keeps running, or runs, pauses
+	 * or resumes a job.
+	 * @param job the name of the job
+	 * @param time the time that a run receives, in ISO 8601
 	 */
 	@WriteOperation
-	public WebEndpointResponse<Object> change(SecurityContext context, Action action, @Nullable String job) {
+	public WebEndpointResponse<Object> change(SecurityContext context, Action action, @Nullable String job,
+			@Nullable String time) {
 		switch (action) {
 			case LEAVE -> {
 				log(context, "this node to leave the cluster");
@@ -179,13 +182,9 @@ class GossipEndpoint {
 				log(context, "this node to rejoin the cluster");
 				this.lifecycle.rejoin();
 			}
-			case RUN -> {
-				WebEndpointResponse<Object> response = run(job);
-				// A request that the owner has not confirmed may still arrive.
-				if (response.getStatus() != WebEndpointResponse.STATUS_BAD_REQUEST) {
-					log(context, "for a run of the job '" + job + "'");
-				}
-				return response;
+			case RUN, PAUSE, RESUME -> {
+				Principal principal = context.getPrincipal();
+				return this.jobs.perform(action, job, time, (principal != null) ? principal.getName() : null);
 			}
 		}
 		return new WebEndpointResponse<>(describeNode(this.node.cluster().view()));
@@ -195,20 +194,6 @@ class GossipEndpoint {
 		Principal principal = context.getPrincipal();
 		LOGGER.info("The user '{}' has asked {} through the endpoint",
 				(principal != null) ? principal.getName() : "anonymous", request);
-	}
-
-	private WebEndpointResponse<Object> run(@Nullable String job) {
-		try {
-			Assert.notNull(job, "The body must name the job, as in {\"action\": \"run\", \"job\": \"Reports.send\"}");
-			Member owner = this.node.cluster().jobs().runNow(job);
-			return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("owner", owner.name())));
-		}
-		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
-			return new WebEndpointResponse<>(
-					OperationResponseBody.of(Map.of("problem", String.valueOf(ex.getMessage()))),
-					(ex instanceof IllegalArgumentException) ? WebEndpointResponse.STATUS_BAD_REQUEST
-							: WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
-		}
 	}
 
 	/**
@@ -266,7 +251,7 @@ class GossipEndpoint {
 	/** What a write operation can do. */
 	enum Action {
 
-		LEAVE, REJOIN, RUN
+		LEAVE, REJOIN, RUN, PAUSE, RESUME
 
 	}
 

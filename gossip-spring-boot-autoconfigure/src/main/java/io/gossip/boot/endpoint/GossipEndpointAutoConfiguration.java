@@ -108,10 +108,11 @@ public final class GossipEndpointAutoConfiguration {
 		@ConditionalOnMissingBean
 		GossipEndpoint gossipEndpointBean(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
 				EffectiveSettings settings, ObjectProvider<CallTargets> targets, ObjectProvider<CallFilter> filters,
-				ObjectProvider<SharedCaches> caches, ObjectProvider<ExposedValues> exposed) {
+				ObjectProvider<SharedCaches> caches, ObjectProvider<ExposedValues> exposed,
+				ApplicationEventPublisher publisher) {
 			return new GossipEndpoint(node, events, lifecycle, settings,
 					targets.getIfAvailable(() -> CallTargets.withoutDiscovery(node, CallFilter.allOf(filters))),
-					caches.getIfAvailable(), exposed.getIfAvailable() != null);
+					caches.getIfAvailable(), new JobActions(node, publisher), exposed.getIfAvailable() != null);
 		}
 
 		@Bean

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.gossip.ClusterJobs;
 import io.gossip.Subscription;
 import io.gossip.boot.ClusterScheduled;
+import io.gossip.spi.DescribedCalendar;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.format.annotation.DurationFormat;
@@ -36,6 +37,8 @@ final class JobSchedule {
 
 	private final Duration initialDelay;
 
+	private final @Nullable Duration timeout;
+
 	/**
 	 * Reads an annotation.
 	 * @param placeholders resolves the placeholders in a text
@@ -57,6 +60,7 @@ final class JobSchedule {
 			.filter(Boolean::booleanValue)
 			.count() == 1, "Exactly one of cron, fixedRate and fixedDelay must be set");
 		this.initialDelay = isDelayed ? Objects.requireNonNull(initial) : Duration.ZERO;
+		this.timeout = read("timeout", -1, placeholders.apply(annotation.timeout()), unit);
 	}
 
 	/** As in {@link Scheduled}, a negative number and an empty text mean "not set". */
@@ -73,7 +77,8 @@ final class JobSchedule {
 		return this.cron.equals(Scheduled.CRON_DISABLED);
 	}
 
-	Subscription declare(ClusterJobs jobs, String name, Consumer<Instant> job) {
+	Subscription declare(ClusterJobs all, String name, Consumer<Instant> job) {
+		ClusterJobs jobs = (this.timeout != null) ? all.withTimeout(this.timeout) : all;
 		if (this.rate != null) {
 			return jobs.scheduleAtFixedRate(name, this.initialDelay, this.rate, job);
 		}
@@ -86,10 +91,10 @@ final class JobSchedule {
 			throw new IllegalArgumentException(
 					"The cron expression '" + this.cron + "' matches no date. Use '-' to disable a job");
 		}
-		return jobs.schedule(name, (time) -> {
+		return jobs.schedule(name, new DescribedCalendar(describeTimes(), (time) -> {
 			ZonedDateTime next = expression.next(time.atZone(zoneId));
 			return (next != null) ? next.toInstant() : null;
-		}, job);
+		}), job);
 	}
 
 	private ZoneId zoneId() {
@@ -98,6 +103,10 @@ final class JobSchedule {
 
 	@Override
 	public String toString() {
+		return describeTimes() + ((this.timeout != null) ? ", timeout " + print(this.timeout) : "");
+	}
+
+	private String describeTimes() {
 		Duration period = (this.rate != null) ? this.rate : this.delay;
 		if (period == null) {
 			return isDisabled() ? "disabled" : "cron '" + this.cron + "' in " + zoneId();

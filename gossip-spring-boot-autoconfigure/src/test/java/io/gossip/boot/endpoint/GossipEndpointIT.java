@@ -228,7 +228,7 @@ class GossipEndpointIT {
 				TestNode.cluster(two).jobs().scheduleAtFixedRate("report", Duration.ofDays(1), runs::add);
 				TestNode.cluster(two).jobs().scheduleAtFixedRate("unowned", Duration.ofDays(1), runs::add);
 				TestNode.await("the owner", () -> TestNode.node(two).diagnostics().jobs().get(0).owner() != null);
-				assertAnswer(run(two, "report"), 200, "{\"owner\":\"one\"}");
+				assertAnswer(run(two, "report"), 200, "\"owner\":\"one\"}");
 				TestNode.await("the extra run", () -> runs.size() == 2);
 				assertAnswer(run(two, "unowned"), 503, "has no owner");
 				assertAnswer(run(two, "other"), 400, "no job named 'other'");

@@ -186,8 +186,12 @@ class GossipPageInBrowserIT {
 			browser.choose("jobs");
 			browser.await("#headline", "1 job failedReports.send: see Jobs.");
 			browser.await("#jobs tr + tr", "Archive.runonesucceeded");
-			assertThat(browser.text("#jobs tbody tr")).startsWith("Reports.sendone failed").endsWith("in 24 h");
+			assertThat(browser.text("#jobs tbody tr")).startsWith("Reports.sendone failed")
+				.endsWith("IllegalStateExceptionon onein 24 hfixed rate 24h");
 			assertThat(browser.text("#side")).startsWith("2 jobs: 1 failed");
+			TestNode.cluster(one).jobs().pause("Archive.run");
+			browser.await("#jobs tr + tr", "paused ");
+			assertThat(browser.text("#side")).startsWith("2 jobs: 1 failed, 1 paused");
 			assertThat(browser.errors()).isEmpty();
 		}
 	}

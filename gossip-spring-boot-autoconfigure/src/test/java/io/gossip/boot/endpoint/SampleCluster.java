@@ -19,6 +19,7 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.cache.CachesDescriptor;
 import io.gossip.boot.discovery.Availability;
+import io.gossip.diagnostics.JobStatus;
 import io.gossip.diagnostics.JobStatus.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +130,7 @@ final class SampleCluster {
 					.toList());
 	}
 
-	/** The first job has failed, and the second hangs. */
+	/** The first job has failed, the second hangs, and the fifth is paused. */
 	private static GossipDescriptor service(String prefix, List<String> jobs) {
 		SampleCluster cluster = new SampleCluster("shop");
 		for (int i = 0; i < 3; i++) {
@@ -140,9 +141,13 @@ final class SampleCluster {
 			boolean hangs = i == 1;
 			Instant start = NOW.minusSeconds(180 + 300L * i);
 			JobDescriptor.Run run = new JobDescriptor.Run(start, start, hangs ? null : cluster.random.nextLong(3000),
-					prefix + (1 + i % 2), hangs ? Outcome.RUNNING : (i == 0) ? Outcome.FAILED : Outcome.SUCCEEDED);
+					prefix + (1 + i % 2), hangs ? Outcome.RUNNING : (i == 0) ? Outcome.FAILED : Outcome.SUCCEEDED,
+					(i == 0) ? "java.net.SocketTimeoutException" : null);
+			boolean isPaused = i == 4;
 			cluster.jobs.add(new JobDescriptor(jobs.get(i), (i % 3 == 2) ? prefix + 3 : run.instance(), false, run,
-					start.plusSeconds(hangs ? 60 : 3600L * (i + 1)), hangs ? 420_000 : 0));
+					isPaused ? null : start.plusSeconds(hangs ? 60 : 3600L * (i + 1)), hangs ? 420_000 : 0,
+					hangs ? "fixed rate 1m" : "fixed rate " + (i + 1) + "h, timeout 10m", hangs ? 480_000L : null,
+					isPaused ? new JobStatus.Pause(NOW.minusSeconds(600), prefix + 1, "operator") : null));
 		}
 		cluster.caches = new CachesDescriptor(
 				List.of(new CachesDescriptor.Shared("prices", 3, 3, List.of(), Map.of("requested", 2L), 1204, 2377),

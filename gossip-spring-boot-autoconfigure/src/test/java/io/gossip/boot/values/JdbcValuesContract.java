@@ -6,6 +6,8 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.testing.TemporaryHome;
@@ -165,6 +168,20 @@ abstract class JdbcValuesContract {
 		assertThat(change(writer, "sms", "off")).isNull();
 		TestNode.await("the row", () -> rows() == 2);
 		assertThat(whenReady(start())).containsEntry("sms", "off");
+	}
+
+	@Test
+	void aJobRunsWithoutTheTableAndItsPauseOutlastsAllInstances() {
+		List<Instant> runs = new CopyOnWriteArrayList<>();
+		ClusterJobs first = TestNode.cluster(start()).jobs();
+		first.scheduleAtFixedRate("sweep", Duration.ofMillis(100), runs::add);
+		TestNode.await("a run", () -> !runs.isEmpty());
+		TestNode.await("the save", () -> first.pause("sweep").problem() == null);
+		stopAll();
+		ConfigurableApplicationContext next = start();
+		TestNode.cluster(next).jobs().scheduleAtFixedRate("sweep", Duration.ofMillis(100), runs::add);
+		assertThat(TestNode.node(next).diagnostics().job("sweep").orElseThrow().pause()).isNotNull();
+		assertThat(whenReady(next)).isEmpty();
 	}
 
 	@Test

@@ -33,6 +33,8 @@ class Jobs {
 
 	// docs: void report(Instant
 
+	// docs: void sweep()
+
 	void reportNow(ClusterJobs jobs) {
 		// docs: jobs.runNow(
 	}

@@ -19,29 +19,34 @@ const dim = (text) => html('span', { class: 'dim' }, text);
 
 /** Returns the scheduled jobs of this node's service, worst first. */
 export function jobs({ jobs: all, named, now }) {
-	const rank = (job) => (needsAttention(job) ? 0 : 1);
+	const rank = (job) => (needsAttention(job) ? 0 : job.pause ? 1 : 2);
 	return sheet([...all].sort((a, b) => rank(a) - rank(b) || byName(a.name, b.name)), {
 		Job: ({ name }) => html('b', {}, name.split(/(?<=\.)/).map((part) => [part, html('wbr', {})])),
-		Owner: ({ owner, awaitsInitialDelay }) => (owner ? opener(owner, named)
+		Owner: ({ owner, awaitsInitialDelay, pause }) => (owner ? opener(owner, named) : pause ? dim('–')
 			: awaitsInitialDelay ? dim('waits for its initial delay') : status('has no owner', true)),
 		'Last run': (job) => (job.lastRun ? lastRun(job, now) : dim('has not run yet')),
-		'Next run': (job) => nextRun(job, now)
+		'Next run': (job) => [nextRun(job, now), job.schedule && html('small', {}, job.schedule)]
 	});
 }
 
-/** Names the instance only if it is not the owner, because that is where to look for the log. */
+/** Names the instance if the run has failed or it is not the owner, because that is where to look for the log. */
 function lastRun(job, now) {
-	const { outcome, startTime, scheduledTime, durationMillis, instance } = job.lastRun;
-	const age = Math.max(0, now - Date.parse(startTime));
-	const text = outcome === 'RUNNING' ? `running for ${span(age)}`
-		: `${outcome.toLowerCase()} ${ago(age - (durationMillis ?? 0))}`;
-	return [status(text, hasFailed(job), `scheduled for ${scheduledTime}`), html('small', { title: instance },
-		instance !== job.owner ? `on ${fit(instance, 185)}`
+	const { outcome, startTime, scheduledTime, durationMillis, instance, failure } = job.lastRun;
+	const text = Number.isFinite(job.runningMillis)
+		? `${outcome === 'RUNNING' ? 'running' : 'failed, but running'} for ${span(job.runningMillis)}`
+		: `${outcome.toLowerCase()} ${ago(Math.max(0, now - Date.parse(startTime)) - (durationMillis ?? 0))}`;
+	return [status(text, hasFailed(job), `scheduled for ${scheduledTime}`),
+		failure && html('small', { title: failure }, failure.replace(/.*\./, '')),
+		html('small', { title: instance }, hasFailed(job) || instance !== job.owner ? `on ${fit(instance, 185)}`
 			: Number.isFinite(durationMillis) && `took ${duration(durationMillis)}`)];
 }
 
 function nextRun(job, now) {
-	const { nextTime, overdueMillis, awaitsInitialDelay } = job;
+	const { nextTime, overdueMillis, awaitsInitialDelay, pause } = job;
+	if (pause) {
+		return [html('span', { title: pause.since }, html('b', {}, 'paused'), ` ${ago(Math.max(0, now - Date.parse(pause.since)))}`),
+			html('span', { title: pause.instance }, pause.user ? ` by ${pause.user}` : ` on ${fit(pause.instance, 120)}`)];
+	}
 	if (overdueMillis >= 1000) {
 		return status(`${isOverdue(job) ? 'overdue by' : 'due for'} ${span(overdueMillis)}`, isOverdue(job), nextTime);
 	}

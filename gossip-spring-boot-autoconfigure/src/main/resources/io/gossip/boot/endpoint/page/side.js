@@ -52,8 +52,10 @@ const ownedBy = (owner, named) => (owner ? opener(owner, named) : html('span', {
 function jobSummary({ jobs }) {
 	const problems = Object.entries({ failed: jobs.filter(hasFailed), overdue: jobs.filter(isOverdue) })
 		.filter(([, some]) => some.length).map(([word, some]) => `${digits(some.length)} ${word}`).join(', ');
+	const paused = jobs.filter(({ pause }) => pause).length;
 	return button({ 'data-view': 'jobs', class: 'summary' }, html('b', {}, count(jobs.length, 'job')), ': ',
-		html('span', { class: problems && 'problem' }, problems || 'none failed or overdue'));
+		html('span', { class: problems && 'problem' }, problems || 'none failed or overdue'),
+		paused > 0 && `, ${digits(paused)} paused`);
 }
 
 /** Returns the keys that this application uses, with their owners. */

@@ -1,0 +1,222 @@
+package io.gossip.internal.ownership;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterJobs;
+import io.gossip.ClusterValue;
+import io.gossip.Member;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
+import io.gossip.diagnostics.JobStatus;
+import io.gossip.internal.jobs.JobDeclarations;
+import io.gossip.internal.jobs.JobPause;
+import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.jobs.NodeJobs;
+import io.gossip.internal.support.NodeCalls;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Pauses and resumes the jobs of this node's service. A pause is a hidden cluster value,
+ * which makes it last. Each instance also {@linkplain JobTerms states} the last change
+ * that it obeys, which confirms that change, and holds back a successor that lacks it.
+ * Any thread may call the methods, unless noted.
+ */
+public final class JobPauses implements NodeJobs.Pauses {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
+	/** How long all instances have to confirm, since they may disagree on the owner. */
+	private static final Duration INSTANCES_TIMEOUT = Duration.ofSeconds(1);
+
+	/** How much longer the owner has. Together they cover the takeover after a crash. */
+	private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(9);
+
+	private static final String IN_MEMORY = "The pause ends when all members have stopped, because"
+			+ " gossip.values.store is memory.";
+
+	private final String service;
+
+	private final boolean isInMemory;
+
+	private final Scheduler scheduler;
+
+	private final NodeCalls calls;
+
+	private final RunningWork work;
+
+	private final JobDeclarations jobs;
+
+	private final Store store;
+
+	/** What this instance has last stated about each job. Only for the node thread. */
+	private Map<String, JobPause> obeyed = Map.of();
+
+	JobPauses(GossipConfig config, Scheduler scheduler, NodeCalls calls, RunningWork work, JobDeclarations jobs,
+			Store store) {
+		this.service = Objects.requireNonNull(Names.normalizeService(config.find(Settings.SERVICE).orElse("")));
+		this.isInMemory = config.get(Settings.VALUES_STORE) == ValueStorage.MEMORY;
+		this.scheduler = scheduler;
+		this.calls = calls;
+		this.work = work;
+		this.jobs = jobs;
+		this.store = store;
+	}
+
+	/** The names of a service and a job together can exceed the key of a value. */
+	static String idOf(String service, String job) {
+		return UUID.nameUUIDFromBytes((service + "\0" + job).getBytes(StandardCharsets.UTF_8)).toString();
+	}
+
+	JobPause of(String job) {
+		ClusterValue value = this.store.values.isEmpty() ? null : this.store.values.get(idOf(this.service, job));
+		return (value != null) ? JobPause.of(value, this.scheduler.now()) : JobPause.NEVER;
+	}
+
+	/** Like {@link #of}, but returns null while another instance knows a later change. */
+	@Nullable JobPause ifCurrent(String job) {
+		JobPause pause = of(job);
+		Assignment assignment = this.work.assignment();
+		return (assignment != null && assignment.rivals()
+			.stream()
+			.anyMatch((rival) -> rival.statement().pauseChanged(Key.ofJob(job)).isAfter(pause.changed()))) ? null
+					: pause;
+	}
+
+	/**
+	 * Returns what this instance states about its jobs. It obeys a change only once a run
+	 * that was permitted earlier has begun. Only the node thread calls this method.
+	 */
+	Map<String, JobTerms> terms(Set<Key> scopes) {
+		Set<Key> starting = this.work.starting();
+		Map<String, JobPause> previous = this.obeyed;
+		Map<String, JobTerms> terms = new TreeMap<>();
+		this.obeyed = new HashMap<>();
+		scopes.stream().filter(Key::isJob).forEach((job) -> {
+			JobPause before = previous.getOrDefault(job.name(), JobPause.NEVER);
+			JobPause pause = starting.contains(job) ? before : of(job.name());
+			log(job, before, pause);
+			this.obeyed.put(job.name(), pause);
+			terms.put(job.name(), new JobTerms(
+					Objects.requireNonNullElse(this.jobs.scheduleOf(job.name()), "withdrawn"), pause.changed()));
+		});
+		return terms;
+	}
+
+	private static void log(Key job, JobPause before, JobPause after) {
+		if (after.isActive() && !before.isActive()) {
+			LOGGER.info("The {} is paused {}", job, describe(after));
+		}
+		else if (before.isActive() && !after.isActive()) {
+			LOGGER.info("The {} is resumed, and waits for its next time", job);
+		}
+	}
+
+	/** Returns the end of "The job is paused ...". */
+	static String describe(JobPause pause) {
+		JobStatus.Pause active = Objects.requireNonNull(pause.active());
+		return "since " + active.since().truncatedTo(ChronoUnit.SECONDS) + ", by "
+				+ ((active.user() != null) ? "the user '" + active.user() + "' on " : "") + active.instance();
+	}
+
+	@Override
+	public ClusterJobs.PauseResult set(String name, boolean isPaused, @Nullable String user) {
+		Key job = Key.ofJob(name);
+		String action = (isPaused ? "pause " : "resume ") + job;
+		Assignment assignment = this.work.assignment();
+		if (assignment == null) {
+			throw new IllegalStateException("Cannot " + action + ", because the node has not joined, or has left");
+		}
+		if (isPaused) {
+			assignment.refuseEarlierVersion(job, action);
+		}
+		JobPause before = of(name);
+		JobRecord last = this.work.recordOf(name);
+		Instant until = before.isActive() ? this.scheduler.now() : before.skippedUntil();
+		// Even without a change this is a write, which beats one that has yet to arrive.
+		String unsaved = this.store.writer.write(idOf(this.service, name),
+				isPaused ? JobPause.PAUSED : JobPause.resumed(until), user);
+		Change change = new Change(job, of(name).changed(), isPaused);
+		String unconfirmed = this.calls.<Optional<String>>call((result) -> awaitOwner(change, result)).orElse(null);
+		String problem = Stream.of(unconfirmed, (isPaused && this.isInMemory) ? IN_MEMORY : unsaved)
+			.filter(Objects::nonNull)
+			.collect(Collectors.joining(" "));
+		Instant skipped = (before.isActive() && !isPaused && last != null)
+				? this.jobs.latestSkipped(last, before.changed(), until) : null;
+		return new ClusterJobs.PauseResult(unconfirmed == null, problem.isEmpty() ? null : problem, skipped);
+	}
+
+	/** Completes the result with the reason if the owner does not confirm. */
+	private void awaitOwner(Change change, CompletableFuture<Optional<String>> result) {
+		RunningWork.Coordinator coordinator = Objects.requireNonNull(this.work.coordinator());
+		var unused = coordinator.when(() -> isConfirmedByAll(change), INSTANCES_TIMEOUT)
+			.thenCompose((over) -> coordinator.when(() -> findDoubt(change).isEmpty(), OWNER_TIMEOUT))
+			.thenRun(() -> result.complete(findDoubt(change).map((doubt) -> "The "
+					+ (change.isPaused ? "pause" : "resumption") + " of " + change.job + " is not confirmed, because "
+					+ doubt + ". It takes effect on each instance that learns of it.")));
+	}
+
+	private boolean isConfirmedByAll(Change change) {
+		Assignment assignment = this.work.assignment();
+		return assignment != null && !this.work.starting().contains(change.job) && assignment.present()
+			.map(Assignment.Rival::statement)
+			.allMatch((statement) -> !statement.scopes().contains(change.job) || change.isConfirmedBy(statement));
+	}
+
+	private Optional<String> findDoubt(Change change) {
+		Assignment assignment = this.work.assignment();
+		Member owner = (assignment != null) ? assignment.ownerOf(change.job) : null;
+		if (assignment == null || owner == null) {
+			return Optional.of("the job has no owner");
+		}
+		Statement statement = assignment.statementOf(owner);
+		boolean isConfirmed = (statement != null) ? change.isConfirmedBy(statement)
+				: !this.work.starting().contains(change.job);
+		return isConfirmed ? Optional.empty() : Optional.of("its owner, " + owner.name() + ", has not answered");
+	}
+
+	private record Change(Key job, Instant time, boolean isPaused) {
+
+		/** An earlier version has no pause to end. */
+		boolean isConfirmedBy(Statement statement) {
+			return statement.isOfEarlierVersion(this.job) ? !this.isPaused
+					: !statement.pauseChanged(this.job).isBefore(this.time);
+		}
+
+	}
+
+	/**
+	 * The cluster values that hold the pauses of all services.
+	 *
+	 * @param values a live view of them
+	 * @param writer changes one
+	 */
+	public record Store(Map<String, ClusterValue> values, Writer writer) {
+	}
+
+	/** Changes a value and waits until it is saved. */
+	public interface Writer {
+
+		/** Returns why the change may not last, or null. */
+		@Nullable String write(String id, String value, @Nullable String user);
+
+	}
+
+}

@@ -1,0 +1,119 @@
+package io.gossip.boot.endpoint;
+
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import io.gossip.ClusterJobs;
+import io.gossip.GossipException;
+import io.gossip.NodePhase;
+import io.gossip.boot.endpoint.GossipEndpoint.Action;
+import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.Assert;
+
+/** What the {@link GossipEndpoint} can do to a job. Each action is an audit event. */
+final class JobActions {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(GossipEndpoint.class);
+
+	private static final int STATUS_ACCEPTED = 202;
+
+	private static final int STATUS_CONFLICT = 409;
+
+	private final GossipNode node;
+
+	private final ApplicationEventPublisher publisher;
+
+	JobActions(GossipNode node, ApplicationEventPublisher publisher) {
+		this.node = node;
+		this.publisher = publisher;
+	}
+
+	/** Performs an action other than leaving and rejoining. */
+	WebEndpointResponse<Object> perform(Action action, @Nullable String job, @Nullable String time,
+			@Nullable String user) {
+		try {
+			Assert.notNull(job, "The body must name the job, as in {\"action\": \"run\", \"job\": \"Reports.send\"}");
+			if (action == Action.RUN) {
+				return run(job, (time != null) ? parse(time) : null, user);
+			}
+			Assert.isNull(time, "Only the action 'run' takes a time. A pause lasts until the job is resumed");
+			return setPaused(job, action == Action.PAUSE, user);
+		}
+		catch (IllegalArgumentException | GossipException.LimitReached ex) {
+			return problem(ex, WebEndpointResponse.STATUS_BAD_REQUEST);
+		}
+		catch (IllegalStateException ex) {
+			return problem(ex, (this.node.phase() == NodePhase.JOINED) ? STATUS_CONFLICT
+					: WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+		}
+		catch (GossipException ex) {
+			// A request that has not been confirmed may still take effect.
+			audit(action, Objects.requireNonNull(job), time, user);
+			return problem(ex, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+		}
+	}
+
+	private static Instant parse(String time) {
+		try {
+			return OffsetDateTime.parse(time.strip().replace(' ', 'T')).toInstant();
+		}
+		catch (DateTimeParseException ex) {
+			throw new IllegalArgumentException("The time '" + time + "' must have a date, a time of day and an offset,"
+					+ " as in 2026-01-31T03:00:00Z or 2026-01-31T04:00+01:00");
+		}
+	}
+
+	private WebEndpointResponse<Object> run(String job, @Nullable Instant time, @Nullable String user) {
+		ClusterJobs.Receipt receipt = this.node.cluster().jobs().runNow(job, time);
+		audit(Action.RUN, job, (time != null) ? time.toString() : null, user);
+		return respond(new TreeMap<>(Map.of("owner", receipt.owner().name(), "mustWait", receipt.mustWait())),
+				WebEndpointResponse.STATUS_OK);
+	}
+
+	private WebEndpointResponse<Object> setPaused(String job, boolean isPaused, @Nullable String user) {
+		ClusterJobs.PauseResult result = this.node.services().setJobPaused(job, isPaused, user);
+		audit(isPaused ? Action.PAUSE : Action.RESUME, job, null, user);
+		Map<String, Object> body = new TreeMap<>(Map.of("paused", isPaused, "confirmed", result.isConfirmed()));
+		if (result.skippedTime() != null) {
+			body.put("skippedTime", result.skippedTime().toString());
+		}
+		if (result.problem() != null) {
+			body.put("problem", result.problem());
+		}
+		int status = (result.problem() == null) ? WebEndpointResponse.STATUS_OK : STATUS_ACCEPTED;
+		// A script that goes on after any status below 400 relies on the job being
+		// stopped.
+		return respond(body,
+				(isPaused && !result.isConfirmed()) ? WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE : status);
+	}
+
+	private void audit(Action action, String job, @Nullable String time, @Nullable String user) {
+		String who = Objects.requireNonNullElse(user, "anonymous");
+		String request = (action == Action.RUN) ? "for a run of" : (action == Action.PAUSE) ? "to pause" : "to resume";
+		LOGGER.info("The user '{}' has asked {} the job '{}'{} through the endpoint", who, request, job,
+				(time != null) ? " for " + time.strip() : "");
+		this.publisher.publishEvent(new AuditApplicationEvent(who, "GOSSIP_JOB_" + action,
+				(time != null) ? Map.of("job", job, "time", time) : Map.of("job", job)));
+	}
+
+	private static WebEndpointResponse<Object> problem(RuntimeException failure, int status) {
+		return respond(Map.of("problem", String.valueOf(failure.getMessage())), status);
+	}
+
+	private static WebEndpointResponse<Object> respond(Map<String, ?> body, int status) {
+		return new WebEndpointResponse<>(OperationResponseBody.of(body), status);
+	}
+
+}
