@@ -34,7 +34,8 @@ public final class TemporaryHome implements BeforeAllCallback, TestInstancePreCo
 	}
 
 	@Override
-	public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) throws IOException {
+	public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context)
+			throws IOException {
 		renew();
 		Path secret = context.getStore(Namespace.GLOBAL).get(SECRET, Path.class);
 		if (secret != null && Files.exists(secret)) {
