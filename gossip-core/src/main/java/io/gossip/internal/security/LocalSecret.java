@@ -75,6 +75,9 @@ public record LocalSecret(ClusterKey key, @Nullable String problem) {
 		Path temporary = Files.createTempFile(directory, "secret", ".tmp", OwnerOnly.file(file));
 		try {
 			Files.writeString(temporary, generate() + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+			if (!OwnerOnly.keepOthersOut(temporary)) {
+				throw new IOException("its file system cannot keep other users out");
+			}
 			Files.createLink(file, temporary);
 		}
 		catch (FileAlreadyExistsException ex) {
