@@ -146,25 +146,35 @@ public interface ClusterJobs {
 	 */
 	PauseResult resume(String name);
 
-	/**
-	 * A request for a run that has been accepted.
-	 *
-	 * @param owner the instance that has accepted it
-	 * @param mustWait whether another run of the job was going on, for which it waits
-	 */
-	record Receipt(Member owner, boolean mustWait) {
+	/** A request for a run that has been accepted. */
+	interface Receipt {
+
+		/** Returns the instance that has accepted it. */
+		Member owner();
+
+		/** Returns whether another run of the job was going on, for which it waits. */
+		boolean mustWait();
+
 	}
 
-	/**
-	 * The result of pausing or resuming a job.
-	 *
-	 * @param isConfirmed whether the owner has confirmed the change
-	 * @param problem why it has not, or why the change may not survive a stop of all
-	 * members, or null
-	 * @param skippedTime the latest scheduled time that a pause which has just ended has
-	 * skipped, or null
-	 */
-	record PauseResult(boolean isConfirmed, @Nullable String problem, @Nullable Instant skippedTime) {
+	/** The result of pausing or resuming a job. */
+	interface PauseResult {
+
+		/** Returns whether the owner has confirmed the change. */
+		boolean isConfirmed();
+
+		/**
+		 * Returns why it has not, or why the change may not survive a stop of all
+		 * members, or null.
+		 */
+		@Nullable String problem();
+
+		/**
+		 * Returns the latest scheduled time that the pause which has just ended has
+		 * skipped, or null.
+		 */
+		@Nullable Instant skippedTime();
+
 	}
 
 }

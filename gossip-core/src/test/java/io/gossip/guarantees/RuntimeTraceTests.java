@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 209b8c8e8967e989", "5, 7572ec969db24ef2", "6, 81c69b334e94b7a6" })
+	@CsvSource({ "4, 5414248cfb72008a", "5, 0e4142130545f8d0", "6, 8a1a7b97a105b432" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

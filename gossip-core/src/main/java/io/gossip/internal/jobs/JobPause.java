@@ -20,25 +20,27 @@ public record JobPause(JobStatus.@Nullable Pause active, Instant changed, Instan
 
 	public static final JobPause NEVER = new JobPause(null, Instant.EPOCH, Instant.EPOCH);
 
-	public static final String PAUSED = "paused";
+	private static final Pattern VALUE = Pattern.compile("(paused|resumed) ([0-9]{1,14})");
 
-	private static final Pattern RESUMED = Pattern.compile("resumed ([0-9]{1,14})");
+	public static String paused(Instant since) {
+		return "paused " + since.toEpochMilli();
+	}
 
 	public static String resumed(Instant skippedUntil) {
 		return "resumed " + skippedUntil.toEpochMilli();
 	}
 
 	/**
-	 * A time that is too far ahead skips nothing, or the job would not run until then.
+	 * An end that is too far ahead skips nothing, or the job would not run until then.
 	 */
 	public static JobPause of(ClusterValue value, Instant now) {
-		if (value.value().equals(PAUSED)) {
-			return new JobPause(new JobStatus.Pause(value.time(), value.writer(), value.user()), value.time(),
-					Instant.EPOCH);
+		Matcher fields = VALUE.matcher(value.value());
+		boolean isValid = fields.matches();
+		Instant time = Instant.ofEpochMilli(isValid ? Long.parseLong(fields.group(2)) : 0);
+		if (isValid && fields.group(1).equals("paused")) {
+			return new JobPause(new JobStatus.Pause(time, value.writer(), value.user()), value.time(), Instant.EPOCH);
 		}
-		Matcher resumed = RESUMED.matcher(value.value());
-		Instant until = Instant.ofEpochMilli(resumed.matches() ? Long.parseLong(resumed.group(1)) : 0);
-		return new JobPause(null, value.time(), until.isAfter(now.plus(JobMemory.MAX_AHEAD)) ? Instant.EPOCH : until);
+		return new JobPause(null, value.time(), time.isAfter(now.plus(JobMemory.MAX_AHEAD)) ? Instant.EPOCH : time);
 	}
 
 	public boolean isActive() {

@@ -205,8 +205,8 @@ public final class JobRunner {
 		}
 		this.host.write(abandoned);
 		this.counters.countJobFailure(job.name());
-		if (pause.isActive()) {
-			LOGGER.info("The run of {}, which {} did not finish, is not repeated, because the job is paused", job,
+		if (pause.isActive() || !abandoned.time().isAfter(pause.skippedUntil())) {
+			LOGGER.info("The run of {}, which {} did not finish, is not repeated, because of a pause", job,
 					abandoned.runner());
 		}
 		else {

@@ -64,8 +64,11 @@ public abstract class Timetable {
 
 	/** Returns the last time that a pause has skipped, or null if it has skipped none. */
 	@Nullable Instant latestSkipped(JobRecord last, Instant start, Instant end) {
-		if (last.next() != null && !last.next().isAfter(end)) {
-			return latest(last.next(), end);
+		// A stop of all members may have kept the pause, but not the earlier record.
+		Instant due = (last.stage() == JobRecord.Stage.DECLARED && !beginsAtOnce() && start.isBefore(last.time()))
+				? next(start) : last.next();
+		if (due != null && !due.isAfter(end)) {
+			return latest(due, end);
 		}
 		return (last.stage() == JobRecord.Stage.ABANDONED && last.end().isAfter(start)) ? last.time() : null;
 	}
@@ -100,9 +103,10 @@ public abstract class Timetable {
 	JobRecord advance(JobRecord last, Instant declared, JobPause pause, Instant now, String runner) {
 		if (last.stage() == JobRecord.Stage.RUNNING) {
 			Instant time = latest(last.time(), now);
+			boolean isSkipped = pause.isActive() || (time.isAfter(last.time()) && !time.isAfter(pause.skippedUntil()));
 			// The attempts add up even if later times have come, because a job that kills
 			// its process may take longer to do so than its period.
-			return (!pause.isActive() && last.crashes() < MAX_CRASHES && last.attempt() < MAX_ATTEMPTS)
+			return (!isSkipped && last.crashes() < MAX_CRASHES && last.attempt() < MAX_ATTEMPTS)
 					? start(last, time, now, runner) : abandon(last, time, now);
 		}
 		Instant due = dueAfter(last, declared, now);

@@ -71,6 +71,12 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 			.anyMatch((rival) -> rival.statement.isCandidate() && rival.statement.delayed().contains(job)));
 	}
 
+	/** Returns whether it is certain that no instance can begin a run of a job. */
+	boolean isIdle(Key job) {
+		return this.state.isEstablished() && assignee(job) == null
+				&& this.rivals.stream().noneMatch((rival) -> rival.statement.wants(job));
+	}
+
 	/** Returns the last statement of another instance, or null if it is not present. */
 	@Nullable Statement statementOf(@Nullable Member member) {
 		return present().filter((rival) -> rival.member.equals(member)).map(Rival::statement).findFirst().orElse(null);

@@ -45,7 +45,8 @@ public record JobOverview(Scheduler scheduler, RunningWork work, JobDeclarations
 
 	private JobStatus statusOf(Key job, @Nullable Assignment assignment) {
 		JobRecord scheduled = this.work.recordOf(job.name());
-		JobStatus.Pause pause = this.pauses.of(job.name()).active();
+		JobPause state = this.pauses.of(job.name());
+		JobStatus.Pause pause = state.active();
 		String schedule = scheduleOf(job, assignment);
 		if (scheduled == null || assignment == null) {
 			return new JobStatus(job.name(), null, false, null, null, Duration.ZERO, schedule, null, pause);
@@ -53,10 +54,11 @@ public record JobOverview(Scheduler scheduler, RunningWork work, JobDeclarations
 		JobRecord last = lastRun(scheduled);
 		boolean isRunning = assignment.isRunning(last);
 		Instant deadline = deadlineOf(scheduled, assignment);
+		Instant due = scheduled.dueTime(assignment.isRunning(scheduled));
+		boolean isSkipped = pause != null || (due != null && !due.isAfter(state.skippedUntil()));
 		return new JobStatus(job.name(), assignment.ownerOf(job), assignment.awaitsInitialDelay(job),
-				last.toRun(isRunning), (pause == null) ? scheduled.dueTime(assignment.isRunning(scheduled)) : null,
-				(deadline != null) ? since(deadline) : Duration.ZERO, schedule,
-				isRunning ? since(last.started()) : null, pause);
+				last.toRun(isRunning), isSkipped ? null : due, (deadline != null) ? since(deadline) : Duration.ZERO,
+				schedule, isRunning ? since(last.started()) : null, pause);
 	}
 
 	private Duration since(Instant time) {

@@ -149,18 +149,21 @@ public final class JobPauses implements NodeJobs.Pauses {
 		}
 		JobPause before = of(name);
 		JobRecord last = this.work.recordOf(name);
-		Instant until = before.isActive() ? this.scheduler.now() : before.skippedUntil();
+		JobStatus.Pause active = before.active();
+		Instant now = this.scheduler.now();
 		// Even without a change this is a write, which beats one that has yet to arrive.
-		String unsaved = this.store.writer.write(idOf(this.service, name),
-				isPaused ? JobPause.PAUSED : JobPause.resumed(until), user);
+		String value = isPaused ? JobPause.paused((active != null) ? active.since() : now)
+				: JobPause.resumed((active != null) ? now : before.skippedUntil());
+		String unsaved = this.store.writer.write(idOf(this.service, name), value,
+				(isPaused && active != null && active.user() != null) ? active.user() : user);
 		Change change = new Change(job, of(name).changed(), isPaused);
 		String unconfirmed = this.calls.<Optional<String>>call((result) -> awaitOwner(change, result)).orElse(null);
 		String problem = Stream.of(unconfirmed, (isPaused && this.isInMemory) ? IN_MEMORY : unsaved)
 			.filter(Objects::nonNull)
 			.collect(Collectors.joining(" "));
-		Instant skipped = (before.isActive() && !isPaused && last != null)
-				? this.jobs.latestSkipped(last, before.changed(), until) : null;
-		return new ClusterJobs.PauseResult(unconfirmed == null, problem.isEmpty() ? null : problem, skipped);
+		Instant skipped = (active != null && !isPaused && last != null)
+				? this.jobs.latestSkipped(last, active.since(), now) : null;
+		return new Result(unconfirmed == null, problem.isEmpty() ? null : problem, skipped);
 	}
 
 	/** Completes the result with the reason if the owner does not confirm. */
@@ -184,12 +187,17 @@ public final class JobPauses implements NodeJobs.Pauses {
 		Assignment assignment = this.work.assignment();
 		Member owner = (assignment != null) ? assignment.ownerOf(change.job) : null;
 		if (assignment == null || owner == null) {
-			return Optional.of("the job has no owner");
+			return (assignment != null && assignment.isIdle(change.job) && isConfirmedByAll(change)) ? Optional.empty()
+					: Optional.of("it is not yet known which instance runs the job");
 		}
 		Statement statement = assignment.statementOf(owner);
 		boolean isConfirmed = (statement != null) ? change.isConfirmedBy(statement)
 				: !this.work.starting().contains(change.job);
 		return isConfirmed ? Optional.empty() : Optional.of("its owner, " + owner.name() + ", has not answered");
+	}
+
+	private record Result(boolean isConfirmed, @Nullable String problem,
+			@Nullable Instant skippedTime) implements ClusterJobs.PauseResult {
 	}
 
 	private record Change(Key job, Instant time, boolean isPaused) {

@@ -42,7 +42,8 @@ final class JobRequests implements NodeJobs.Requests {
 	/** While a job moves, its instances disagree on the owner for a moment. */
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
-	private static final int MAX_ATTEMPTS = 40;
+	/** Together they take less time than a leaving node waits for its last messages. */
+	private static final int MAX_ATTEMPTS = 36;
 
 	private final Scheduler scheduler;
 
@@ -88,7 +89,7 @@ final class JobRequests implements NodeJobs.Requests {
 			}
 			Member owner = findOwner(request, assignment);
 			Statement statement = assignment.statementOf(owner);
-			ClusterJobs.Receipt receipt = new ClusterJobs.Receipt(owner, this.overview.isRunning(request.job()));
+			ClusterJobs.Receipt receipt = new Accepted(owner, this.overview.isRunning(request.job()));
 			CompletableFuture<Verdict> verdict = (statement == null)
 					? CompletableFuture
 						.completedFuture(receive(request, owner, /* canBeRefused= */ true))
@@ -123,10 +124,11 @@ final class JobRequests implements NodeJobs.Requests {
 		}
 		Member owner = assignment.isAssigned(job) ? assignment.self() : assignment.ownerOf(job);
 		if (owner == null) {
-			throw new GossipException("Cannot run "
-					+ request + ", which has no owner. This instance cannot own it, because " + Objects
-						.requireNonNullElse(assignment.state().ineligibleReason(), "its initial delay has not passed")
-					+ REMEDY);
+			throw new GossipException(
+					"Cannot run " + request + ", which has no owner. This instance cannot own it, because "
+							+ Objects.requireNonNullElse(assignment.state().ineligibleReason(),
+									"its initial delay has not passed, or it waits for the cluster values")
+							+ REMEDY);
 		}
 		return owner;
 	}
@@ -192,10 +194,20 @@ final class JobRequests implements NodeJobs.Requests {
 					.forEach((request) -> LOGGER.warn("Dropping the request to run {}, because the job is paused",
 							request));
 			}
-			else if (!this.work.isAssigned(job)) {
+			else if (!this.work.isAssigned(job) && !awaitsSuccessor(job)) {
 				Objects.requireNonNull(this.waiting.remove(job)).forEach(this::passOn);
 			}
 		}
+	}
+
+	/**
+	 * Nobody could serve a request during a run here, or while this node recovers from a
+	 * stall.
+	 */
+	private boolean awaitsSuccessor(Key job) {
+		Assignment assignment = this.work.assignment();
+		return assignment != null && assignment.assignee(job) == null
+				&& (this.work.isRunning(job) || assignment.state().awaitsPeers());
 	}
 
 	private void passOn(JobRequest request) {
@@ -210,12 +222,27 @@ final class JobRequests implements NodeJobs.Requests {
 							+ " has confirmed it. Check whether it has run, and if not, ask again", request);
 			}
 		});
-		attempt(request, accepted, 1);
+		attemptOnceAssigned(request, accepted, 1);
+	}
+
+	/** A successor that has just started needs a moment to become a candidate. */
+	private void attemptOnceAssigned(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted, int attempt) {
+		Assignment assignment = this.work.assignment();
+		if (assignment != null && assignment.assignee(Key.ofJob(request.job())) == null && attempt < MAX_ATTEMPTS) {
+			this.scheduler.schedule(RETRY_INTERVAL.toNanos(),
+					() -> attemptOnceAssigned(request, accepted, attempt + 1));
+		}
+		else {
+			attempt(request, accepted, attempt);
+		}
 	}
 
 	/** Returns whether no request is on its way to a successor. */
 	boolean arePassedOn() {
 		return this.passing == 0;
+	}
+
+	private record Accepted(Member owner, boolean mustWait) implements ClusterJobs.Receipt {
 	}
 
 }

@@ -316,7 +316,8 @@ class JobControlTests {
 		assertThatIllegalStateException().isThrownBy(() -> other().runNow("job"))
 			.withMessageContainingAll("paused since " + minute(1.5), "'operator'");
 
-		assertThat(other().resume("job")).isEqualTo(new ClusterJobs.PauseResult(true, null, minute(20)));
+		assertThat(other().resume("job")).extracting("isConfirmed", "problem", "skippedTime")
+			.containsExactly(true, null, minute(20));
 		this.fleet.crash(owner());
 		this.fleet.runUntil(minute(21.5));
 		other().runNow("job", minute(20));
@@ -378,8 +379,11 @@ class JobControlTests {
 		this.isHeld = true;
 		start(3, Timetable.ofRate(Duration.ofHours(1)), null);
 		other().pause("job");
+		JobStatus.Pause first = statusAt(owner()).pause();
 		this.fleet.crash(owner());
 		this.fleet.run(20);
+		other().pause("job");
+		assertThat(statusAt(owner()).pause().since()).isEqualTo(first.since());
 		assertThat(other().resume("job").skippedTime()).isEqualTo(this.times.get(0));
 		this.fleet.run(20);
 		assertThat(this.times).hasSize(1);
@@ -416,6 +420,65 @@ class JobControlTests {
 		this.fleet.runUntil(minute(2.5));
 		assertThat(this.times).containsExactly(minute(1), minute(2));
 		assertThat(this.fleet.gateway().gossipNode().diagnostics().job(name).orElseThrow().pause()).isNull();
+	}
+
+	@Test
+	void pausesTakeNoRoomFromTheApplicationsValues() {
+		this.fleet = new Fleet((node) -> IntStream.range(0, 300)
+			.forEach((i) -> node.cluster().jobs().scheduleAtFixedRate("job-" + i, Duration.ofDays(1), this::run)));
+		GossipCluster cluster = this.fleet.start(1).get(0).cluster();
+		IntStream.range(0, 300).forEach((i) -> cluster.jobs().pause("job-" + i));
+		IntStream.range(0, 110).forEach((i) -> cluster.values().put("key-" + i, "x".repeat(400)));
+		assertThat(this.fleet.warnings()).isEmpty();
+	}
+
+	@Test
+	void aJobCanBePausedBeforeItHasAnOwner() {
+		this.fleet = new Fleet((node) -> node.cluster().jobs().scheduleAtFixedRate("job", MINUTE, MINUTE, this::run));
+		assertThat(this.fleet.start(2).get(0).cluster().jobs().pause("job").isConfirmed()).isTrue();
+		this.fleet.run(120);
+		assertThat(this.times).isEmpty();
+	}
+
+	@Test
+	void aRunFromBeforeAPauseThatCrashesAfterItMakesUpNoSkippedTime() {
+		this.isHeld = true;
+		start(3, EVERY_MINUTE, null);
+		this.fleet.runUntil(minute(1.1));
+		other().pause("job");
+		this.fleet.runUntil(minute(3.1));
+		assertThat(other().resume("job").skippedTime()).isEqualTo(minute(3));
+		this.fleet.crash(owner());
+		this.fleet.runUntil(minute(4.1));
+		assertThat(this.times).containsExactly(minute(1), minute(4));
+		assertThat(this.fleet.warnings()).isEmpty();
+	}
+
+	@Test
+	void aSkippedTimeIsNamedAlthoughTheRecordFromBeforeThePauseIsLost() {
+		JobRecord declared = JobRecord.declared("job", minute(3.2), "a", minute(4));
+		assertThat(EVERY_MINUTE.latestSkipped(declared, minute(1.5), minute(3.5))).isEqualTo(minute(3));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aRequestOutlastsAStallAndWaitsForASuccessorThatStartsLate(boolean isStall) {
+		this.isHeld = true;
+		start(1, Timetable.ofRate(Duration.ofHours(1)), null);
+		SimulatedNode first = this.fleet.get(0);
+		first.cluster().jobs().runNow("job", minute(-1));
+		if (isStall) {
+			first.pause(Duration.ofSeconds(15));
+		}
+		else {
+			first.leave();
+			this.fleet.run(5);
+			this.fleet.add();
+		}
+		this.fleet.run(17);
+		release();
+		this.fleet.run(20);
+		assertThat(this.times).hasSize(2).endsWith(minute(-1));
 	}
 
 	@Test

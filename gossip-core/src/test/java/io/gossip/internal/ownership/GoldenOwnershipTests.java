@@ -83,7 +83,7 @@ class GoldenOwnershipTests {
 
 		Golden golden = new Golden().add("report", report.encode());
 		golden.add("pause-key", Values.PAUSE_PREFIX + JobPauses.idOf("orders", "report"))
-			.add("paused", JobPause.PAUSED)
+			.add("paused", JobPause.paused(time))
 			.add("resumed", JobPause.resumed(time));
 		golden.assertMatches("job-control");
 	}
