@@ -61,7 +61,7 @@ final class CacheChannel {
 
 	private final NodeServices.TaskQueue timer;
 
-	private final List<CacheTargets> caches = new CopyOnWriteArrayList<>();
+	private final List<LocalEntries> caches = new CopyOnWriteArrayList<>();
 
 	private final Map<ClearCause, Long> clears = new ConcurrentHashMap<>();
 
@@ -157,13 +157,13 @@ final class CacheChannel {
 	}
 
 	/** Returns the place for the caches of one more manager. */
-	CacheTargets connect() {
-		CacheTargets targets = new CacheTargets(this);
-		this.caches.add(targets);
-		return targets;
+	LocalEntries connect() {
+		LocalEntries entries = new LocalEntries();
+		this.caches.add(entries);
+		return entries;
 	}
 
-	List<CacheTargets> caches() {
+	List<LocalEntries> caches() {
 		return this.caches;
 	}
 
@@ -175,8 +175,13 @@ final class CacheChannel {
 		}
 	}
 
-	/** Tells the others that a key has been evicted or replaced here. */
-	void evicted(Object key) {
+	/** Tells the others that a key has been evicted or replaced here, or all for null. */
+	void send(@Nullable Object key) {
+		if (key == null) {
+			count(ClearCause.REQUESTED, null);
+			this.sender.clear(ClearCause.REQUESTED);
+			return;
+		}
 		try {
 			this.sender.evict(KeyCodec.encode(key));
 		}
@@ -201,12 +206,6 @@ final class CacheChannel {
 			this.services.warn("cache keys " + this.name, null);
 			this.isWarningOfKey.set(false);
 		}
-	}
-
-	/** Tells the others that the application has cleared the cache here. */
-	void cleared() {
-		count(ClearCause.REQUESTED, null);
-		this.sender.clear(ClearCause.REQUESTED);
 	}
 
 	/** Returns whether to try again, which is futile once the context has closed. */

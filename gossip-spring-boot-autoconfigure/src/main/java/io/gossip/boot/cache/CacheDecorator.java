@@ -152,7 +152,7 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 	/** The shared caches of one bean, which outlive it if it is in the refresh scope. */
 	private final class Sharing implements MethodInterceptor {
 
-		private final Map<String, CacheTargets> targets = new ConcurrentHashMap<>();
+		private final Map<String, LocalEntries> entries = new ConcurrentHashMap<>();
 
 		/** The cache that was last returned for each name. */
 		private final Map<String, SharedCache> shared = new ConcurrentHashMap<>();
@@ -185,21 +185,22 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 			if (method.equals("getCache") && result instanceof Cache cache) {
 				CacheChannel channel = CacheDecorator.this.caches.get().find(String.valueOf(call.getArguments()[0]));
 				if (channel != null && (this.shared.containsKey(channel.name()) || canShare(cache))) {
-					return share(this.targets.computeIfAbsent(channel.name(), (absent) -> channel.connect()), cache);
+					return share(channel, cache);
 				}
 			}
 			return result;
 		}
 
-		private SharedCache share(CacheTargets targets, Cache cache) {
-			String cacheName = targets.channel.name();
-			targets.add(cache);
+		private SharedCache share(CacheChannel channel, Cache cache) {
+			String cacheName = channel.name();
+			LocalEntries local = this.entries.computeIfAbsent(cacheName, (absent) -> channel.connect());
+			local.add(cache);
 			SharedCache shared = this.shared.get(cacheName);
 			if (shared == null || !shared.target().equals(cache)) {
-				shared = new SharedCache(targets, !this.isInRefreshScope ? () -> cache : () -> {
+				shared = new SharedCache(channel, local, !this.isInRefreshScope ? () -> cache : () -> {
 					// After a refresh, this creates and decorates the next manager.
 					CacheDecorator.this.beans.getBean(this.name);
-					return targets.add(Objects.requireNonNullElse(this.manager.getCache(cacheName), cache));
+					return local.add(Objects.requireNonNullElse(this.manager.getCache(cacheName), cache));
 				});
 				this.shared.put(cacheName, shared);
 			}

@@ -9,10 +9,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
+import io.gossip.boot.cache.LocalEntries.Removal;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.cache.Cache;
 
 /**
  * Applies the invalidations of other instances. A cache may block the removal of a key
@@ -37,9 +36,8 @@ final class Evictor {
 	}
 
 	/** Invalidates a key, or all of them for null. */
-	void invalidate(CacheTargets caches, @Nullable Object key) {
-		caches.loads.invalidate(key);
-		Removal removal = new Removal(caches, key);
+	void invalidate(LocalEntries entries, @Nullable Object key) {
+		Removal removal = entries.beginInvalidation(key);
 		if (this.unfinished.merge(removal, 1, Integer::sum) == 1) {
 			Future<?> done = CompletableFuture.runAsync(() -> run(removal), this.services.newTaskQueue());
 			try {
@@ -55,19 +53,9 @@ final class Evictor {
 		Integer requests;
 		do {
 			requests = this.unfinished.get(removal);
-			for (Cache cache : removal.caches.all()) {
-				try {
-					SharedCache.remove(cache, removal.key);
-				}
-				catch (Throwable ex) {
-					this.onFailure.accept(ex);
-				}
-			}
+			removal.run(this.onFailure);
 		}
 		while (!this.unfinished.remove(removal, requests));
-	}
-
-	private record Removal(CacheTargets caches, @Nullable Object key) {
 	}
 
 }

@@ -105,14 +105,10 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 	 * those are named, a cache of an unknown type may have a shared one as its first
 	 * level.
 	 */
-	@SuppressWarnings("ReferenceEquality")
 	@Nullable CacheChannel expectShared(Cache used) {
 		CacheChannel channel = find(used.getName());
 		if (channel != null && (!this.hasNamedManagers || LOCAL.contains(used.getClass().getName()))
-				&& channel.caches()
-					.stream()
-					.flatMap((targets) -> targets.all().stream())
-					.noneMatch((own) -> own.getNativeCache() == used.getNativeCache())) {
+				&& channel.caches().stream().noneMatch((entries) -> entries.has(used))) {
 			this.services.warn("cache " + used.getName(), "The cache '" + used.getName()
 					+ "' is not shared, because an annotation takes it from another"
 					+ " manager than the chosen one. Make that manager a bean, and name it in gossip.cache.managers.");

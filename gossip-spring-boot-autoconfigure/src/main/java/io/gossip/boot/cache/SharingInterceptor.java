@@ -69,7 +69,7 @@ final class SharingInterceptor extends CacheInterceptor {
 
 	private Cache forOperation(Cache cache, CacheOperation operation, Predicate<Runnable> completion) {
 		if (cache instanceof SharedCache shared) {
-			return shared.forInvocation(operation, completion);
+			return new InvocationCache(shared, operation, completion);
 		}
 		CacheChannel channel = this.caches.get().expectShared(cache);
 		boolean isChange = operation instanceof CachePutOperation || operation instanceof CacheEvictOperation;

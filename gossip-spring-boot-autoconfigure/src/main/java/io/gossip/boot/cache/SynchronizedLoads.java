@@ -43,13 +43,13 @@ final class SynchronizedLoads {
 
 	/**
 	 * Implements {@link Cache#get(Object, Callable)}.
-	 * @param cache the manager's own cache, which decides whose loads can be joined
+	 * @param provider decides whose loads can be joined
 	 * @param lookup reads the value from the cache
 	 * @param store puts a loaded value into the cache
 	 */
 	@SuppressWarnings("unchecked")
-	<T> @Nullable T get(Object key, Cache cache, Callable<T> loader, Supplier<Cache.@Nullable ValueWrapper> lookup,
-			BiConsumer<Loads.Load, @Nullable Object> store) {
+	<T> @Nullable T get(Object key, Provider provider, Callable<T> loader,
+			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
 		Cache.ValueWrapper joinedResult = null;
 		while (true) {
 			long completedLoadsBefore = this.completedLoads.get();
@@ -60,8 +60,8 @@ final class SynchronizedLoads {
 			if (joinedResult != null) {
 				return (T) joinedResult.get();
 			}
-			boolean isPlain = NativeCaches.isPlainCaffeine(cache);
-			Flight flight = joinOrBegin(key, NativeCaches.identityOf(cache), isPlain);
+			boolean isPlain = provider.isPlainCaffeine();
+			Flight flight = joinOrBegin(key, provider.identity(), isPlain);
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,

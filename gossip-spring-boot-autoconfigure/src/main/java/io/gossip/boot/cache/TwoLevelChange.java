@@ -34,7 +34,7 @@ final class TwoLevelChange extends NoOpCache {
 	/** The local level cannot tell this put from a load, so it would not send it. */
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		this.channel.caches().forEach((targets) -> targets.loads.invalidate(key));
+		this.channel.caches().forEach((entries) -> entries.loads.invalidate(key));
 		try {
 			change(key, () -> this.cache.put(key, value));
 		}
@@ -48,16 +48,8 @@ final class TwoLevelChange extends NoOpCache {
 
 	/** The local level may have got an older value meanwhile, here as well. */
 	private void evictLocalLevels(@Nullable Object key) {
-		for (CacheTargets targets : this.channel.caches()) {
-			targets.loads.invalidate(key);
-			targets.all().forEach((local) -> SharedCache.remove(local, key));
-		}
-		if (key != null) {
-			this.channel.evicted(key);
-		}
-		else {
-			this.channel.cleared();
-		}
+		this.channel.caches().forEach((entries) -> entries.beginInvalidation(key).run());
+		this.channel.send(key);
 	}
 
 	@Override

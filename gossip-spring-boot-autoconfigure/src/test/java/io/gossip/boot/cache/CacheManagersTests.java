@@ -297,7 +297,7 @@ class CacheManagersTests {
 	void aPutThroughTwoLevelsOutdatesALoadAlthoughItsThreadOnceMissedTheKey() {
 		start(Layered.class, "--gossip.cache.managers=local");
 		Cache local = cache(this.one, "local");
-		Cache loading = ((SharedCache) local).forInvocation(new CacheableOperation.Builder().build(),
+		Cache loading = new InvocationCache((SharedCache) local, new CacheableOperation.Builder().build(),
 				(action) -> false);
 		local.get("milk");
 		loading.get("milk");

@@ -114,7 +114,7 @@ class CacheStalenessTests {
 
 	/** Reads like a method with {@code @Cacheable} that takes up to two seconds. */
 	private void read(CacheInstance instance, int key) {
-		Cache cache = ((SharedCache) instance.prices).forInvocation(new CacheableOperation.Builder().build(),
+		Cache cache = new InvocationCache((SharedCache) instance.prices, new CacheableOperation.Builder().build(),
 				AfterCompletion::defer);
 		List<Long> times = this.changes.get(key);
 		Integer cached = cache.get(key, Integer.class);

@@ -18,7 +18,7 @@ class EvictorIT {
 		Set<Object> evicted = ConcurrentHashMap.newKeySet();
 		try (GossipNode node = GossipNode.builder().standalone().build()) {
 			Evictor evictor = new Evictor(node.services(), unblocked::completeExceptionally);
-			CacheTargets cache = new CacheChannel(node, "shop", "prices", false, () -> false).connect();
+			LocalEntries cache = new CacheChannel(node, "shop", "prices", false, () -> false).connect();
 			cache.add(new ConcurrentMapCache("prices") {
 
 				@Override

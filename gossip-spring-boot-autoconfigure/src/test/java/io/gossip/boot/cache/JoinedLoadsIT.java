@@ -187,10 +187,11 @@ class JoinedLoadsIT {
 	void aThreadThatJoinsALoadAfterItWasStoredAndEvictedLoadsAgain() {
 		Loads loads = new Loads();
 		SynchronizedLoads cache = new SynchronizedLoads(loads);
-		Caller loader = Caller.paused((pause) -> cache.get("tea", this.plain, () -> 1, () -> null, (load, value) -> {
-			loads.end(load);
-			pause.run();
-		}));
+		Caller loader = Caller
+			.paused((pause) -> cache.get("tea", Provider.of(this.plain), () -> 1, () -> null, (load, value) -> {
+				loads.end(load);
+				pause.run();
+			}));
 		loads.invalidate("tea");
 		Caller late = Caller.waiting((pause) -> getFromEmpty(cache, 2));
 		loader.finish();
@@ -202,7 +203,7 @@ class JoinedLoadsIT {
 	void aWaiterDoesNotTakeAValueThatTheLoadingThreadHasFoundInTheCache() {
 		SynchronizedLoads cache = new SynchronizedLoads(new Loads());
 		AtomicInteger lookups = new AtomicInteger();
-		Caller finder = Caller.paused((pause) -> cache.get("tea", this.plain, () -> -1, () -> {
+		Caller finder = Caller.paused((pause) -> cache.get("tea", Provider.of(this.plain), () -> -1, () -> {
 			if (lookups.incrementAndGet() == 1) {
 				// A load that ends now makes this thread look again.
 				getFromEmpty(cache, 1);
@@ -218,7 +219,7 @@ class JoinedLoadsIT {
 	}
 
 	private Object getFromEmpty(SynchronizedLoads cache, int loaded) {
-		return cache.get("tea", this.plain, () -> loaded, () -> null, (load, value) -> {
+		return cache.get("tea", Provider.of(this.plain), () -> loaded, () -> null, (load, value) -> {
 		});
 	}
 

@@ -160,7 +160,8 @@ class ObsoleteLoadsIT {
 	/** Spring looks up the value of a Kotlin coroutine as if it were synchronous. */
 	@Test
 	void aLoadThatEndsOnAnotherThreadDoesNotUndoAnEvictionDuringItsPut() {
-		CacheTargets targets = this.context.getBean(SharedCaches.class).find("prices").connect();
+		CacheChannel channel = this.context.getBean(SharedCaches.class).find("prices");
+		LocalEntries targets = channel.connect();
 		Cache target = new ConcurrentMapCache("prices") {
 
 			@Override
@@ -170,8 +171,8 @@ class ObsoleteLoadsIT {
 			}
 
 		};
-		Cache invocation = new SharedCache(targets, () -> target)
-			.forInvocation(new CacheableOperation.Builder().build(), (action) -> false);
+		Cache invocation = new InvocationCache(new SharedCache(channel, targets, () -> target),
+				new CacheableOperation.Builder().build(), (action) -> false);
 		invocation.get("tea");
 		Caller.onAnotherThread(() -> invocation.put("tea", 1));
 		assertThat(target.get("tea")).isNull();

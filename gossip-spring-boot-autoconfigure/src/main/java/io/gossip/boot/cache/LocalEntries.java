@@ -1,0 +1,160 @@
+package io.gossip.boot.cache;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * The entries that one manager has for a listed name, and the only class that stores or
+ * removes them. It keeps the guarantee that no load undoes an invalidation: that marks
+ * the running loads before it removes, and a load checks its mark after it has stored, so
+ * one of the two removes the value. A manager usually has one cache for a name, but may
+ * replace it, or have one for each tenant. Null stands for all keys.
+ */
+final class LocalEntries {
+
+	/**
+	 * Has a value while the thread applies an invalidation. The cache behind a
+	 * {@link SharedCache} may lead to another one, which must not send it again.
+	 */
+	private static final ThreadLocal<Boolean> APPLYING = new ThreadLocal<>();
+
+	final Loads loads = new Loads();
+
+	final SynchronizedLoads synchronizedLoads = new SynchronizedLoads(this.loads);
+
+	/** Holds a cache only as long as the manager or the application does. */
+	private final Set<Cache> caches = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+	/** Stands for all wrappers of its native cache, if the manager creates many. */
+	private volatile @Nullable Cache latest;
+
+	/** Makes the invalidations of other instances reach a cache, and returns it. */
+	Cache add(Cache cache) {
+		Cache known = this.latest;
+		if (known == null || !Provider.isSame(known, cache)) {
+			Cache actual = AfterCompletion.unwrap(cache);
+			this.caches.add(actual);
+			this.latest = actual;
+		}
+		return cache;
+	}
+
+	boolean has(Cache cache) {
+		return List.copyOf(this.caches).stream().anyMatch((own) -> Provider.isSame(own, cache));
+	}
+
+	/** Stores the result of a load unless that is obsolete, and ends the load. */
+	void store(Cache cache, Loads.Load load, Object key, @Nullable Object value) {
+		try {
+			if (!load.isObsolete()) {
+				this.loads.recordPut(key);
+				put(cache, key, value);
+			}
+		}
+		finally {
+			end(cache, load, key);
+		}
+	}
+
+	/** Ends a load, and removes what it may have stored if it is obsolete. */
+	void end(Cache cache, Loads.@Nullable Load load, Object key) {
+		if (load != null && !this.loads.end(load)) {
+			remove(cache, key);
+		}
+	}
+
+	/** Stores a value at once, even if the manager would wait for a commit. */
+	void put(Cache cache, Object key, @Nullable Object value) {
+		AfterCompletion.unwrap(cache).put(key, value);
+	}
+
+	/**
+	 * Stores a changed value, which makes the running loads obsolete.
+	 * @param version that of the loads when the change began
+	 * @return tells whether somebody else has changed the key as well, up to its call
+	 */
+	BooleanSupplier replace(Cache cache, Object key, @Nullable Object value, long version) {
+		boolean isContested;
+		long own;
+		synchronized (this.loads) {
+			isContested = this.loads.isInvalidatedSince(version, key);
+			own = this.loads.invalidate(key);
+			this.loads.recordPut(key);
+		}
+		put(cache, key, value);
+		return () -> isContested || this.loads.isInvalidatedSince(own, key);
+	}
+
+	/**
+	 * Invalidates through a method of the manager's own cache, and returns its result.
+	 */
+	boolean invalidate(@Nullable Object key, BooleanSupplier removal) {
+		this.loads.invalidate(key);
+		return removal.getAsBoolean();
+	}
+
+	/** Invalidates in one cache, at once and without telling anybody. */
+	void invalidate(Cache cache, @Nullable Object key) {
+		this.loads.invalidate(key);
+		remove(cache, key);
+	}
+
+	/** Invalidates in all caches, and returns the removal, which may block. */
+	Removal beginInvalidation(@Nullable Object key) {
+		this.loads.invalidate(key);
+		return new Removal(this, key);
+	}
+
+	/** Removes without marking the running loads, which must be marked or valid. */
+	static void remove(Cache cache, @Nullable Object key) {
+		boolean isOutermost = !isApplying();
+		APPLYING.set(true);
+		try {
+			if (key != null) {
+				AfterCompletion.unwrap(cache).evict(key);
+			}
+			else {
+				AfterCompletion.unwrap(cache).clear();
+			}
+		}
+		finally {
+			if (isOutermost) {
+				APPLYING.remove();
+			}
+		}
+	}
+
+	static boolean isApplying() {
+		return APPLYING.get() != null;
+	}
+
+	/** The second half of an invalidation of all caches. */
+	record Removal(LocalEntries entries, @Nullable Object key) {
+
+		void run() {
+			List.copyOf(this.entries.caches).forEach((cache) -> remove(cache, this.key));
+		}
+
+		/** Goes on with the other caches if one fails. */
+		void run(Consumer<Throwable> onFailure) {
+			for (Cache cache : List.copyOf(this.entries.caches)) {
+				try {
+					remove(cache, this.key);
+				}
+				catch (Throwable ex) {
+					onFailure.accept(ex);
+				}
+			}
+		}
+
+	}
+
+}
