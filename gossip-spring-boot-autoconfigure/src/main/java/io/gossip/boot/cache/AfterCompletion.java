@@ -42,12 +42,29 @@ final class AfterCompletion {
 		return TRANSACTIONS && Callback.register(ifCommitted, otherwise);
 	}
 
+	static boolean isActive() {
+		return TRANSACTIONS && Callback.isActive();
+	}
+
+	/** Returns whether this thread has a transaction that is not read-only. */
+	static boolean isWriting() {
+		return isActive() && !Callback.isReadOnly();
+	}
+
 	/** This class is loaded only if there is a library for transactions. */
 	private record Callback(Runnable ifCommitted, Runnable otherwise) implements TransactionSynchronization {
 
-		static boolean register(Runnable ifCommitted, Runnable otherwise) {
-			boolean isActive = TransactionSynchronizationManager.isSynchronizationActive()
+		static boolean isActive() {
+			return TransactionSynchronizationManager.isSynchronizationActive()
 					&& TransactionSynchronizationManager.isActualTransactionActive();
+		}
+
+		static boolean isReadOnly() {
+			return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+		}
+
+		static boolean register(Runnable ifCommitted, Runnable otherwise) {
+			boolean isActive = isActive();
 			if (isActive) {
 				TransactionSynchronizationManager.registerSynchronization(new Callback(ifCommitted, otherwise));
 			}

@@ -40,8 +40,9 @@ final class CacheChannel {
 
 	private static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** How long the warning lasts after the last key that could not be sent. */
-	private static final long KEY_WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
+	final Fills fills;
+
+	final OverloadMonitor overload;
 
 	private final GossipNode node;
 
@@ -74,16 +75,15 @@ final class CacheChannel {
 
 	private final AtomicBoolean hasLost = new AtomicBoolean();
 
-	private final AtomicBoolean isWarningOfKey = new AtomicBoolean();
+	private final ExpiringWarning keyWarning;
 
-	private volatile long badKeyNanos;
+	private final Detachment detachment;
 
 	/** Whether the cache may have entries from a time when the node was not a member. */
 	private volatile boolean isUsedBeforeJoining;
 
-	private volatile boolean hasJoined;
-
-	CacheChannel(GossipNode node, String service, String name, boolean isCrossService, BooleanSupplier isClosing) {
+	CacheChannel(GossipNode node, String service, String name, boolean isCrossService, BooleanSupplier isClosing,
+			BooleanSupplier isWarmingUp) {
 		this.node = node;
 		this.services = node.services();
 		this.name = name;
@@ -94,6 +94,10 @@ final class CacheChannel {
 			}
 		});
 		this.isClosing = isClosing;
+		this.fills = new Fills(this.services::nanoTime, isWarmingUp);
+		this.overload = new OverloadMonitor(this.services, name);
+		this.keyWarning = new ExpiringWarning(this.services, "cache keys " + name);
+		this.detachment = new Detachment(node, name, isClosing);
 		this.timer = this.services.newTaskQueue();
 		String own = idOf("service " + service, name);
 		String common = idOf("cluster", name);
@@ -158,7 +162,7 @@ final class CacheChannel {
 
 	/** Returns the place for the caches of one more manager. */
 	LocalEntries connect() {
-		LocalEntries entries = new LocalEntries();
+		LocalEntries entries = new LocalEntries(this.services::nanoTime);
 		this.caches.add(entries);
 		return entries;
 	}
@@ -170,8 +174,16 @@ final class CacheChannel {
 	/** Records that a key may get into the cache. */
 	void use(Object key) {
 		this.codec.use(key);
-		if (!this.hasJoined && this.node.phase() != NodePhase.JOINED) {
+		if (!this.detachment.hasJoined() && this.node.phase() != NodePhase.JOINED) {
 			this.isUsedBeforeJoining = true;
+		}
+	}
+
+	/** Like {@link #use}, and removes the entries that no eviction could have reached. */
+	void beforeRead(Object key) {
+		use(key);
+		if (this.detachment.claimEmptying()) {
+			this.caches.forEach((entries) -> entries.beginInvalidation(null).run());
 		}
 	}
 
@@ -186,30 +198,16 @@ final class CacheChannel {
 			this.sender.evict(KeyCodec.encode(key));
 		}
 		catch (IllegalArgumentException ex) {
-			this.badKeyNanos = this.services.nanoTime();
-			if (this.isWarningOfKey.compareAndSet(false, true)) {
-				this.services.warn("cache keys " + this.name, "An eviction from the cache '" + this.name
-						+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
-						+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
-				expireKeyWarning();
-			}
+			this.keyWarning.raise("An eviction from the cache '" + this.name
+					+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
+					+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
 			this.sender.clear(ClearCause.KEY);
-		}
-	}
-
-	private void expireKeyWarning() {
-		long leftNanos = KEY_WARNING_NANOS - (this.services.nanoTime() - this.badKeyNanos);
-		if (leftNanos > 0) {
-			this.timer.schedule(Duration.ofNanos(leftNanos), this::expireKeyWarning);
-		}
-		else {
-			this.services.warn("cache keys " + this.name, null);
-			this.isWarningOfKey.set(false);
 		}
 	}
 
 	/** Returns whether to try again, which is futile once the context has closed. */
 	private boolean onUnsent() {
+		this.detachment.onUnsent();
 		boolean isLost = this.isClosing.getAsBoolean() && this.node.phase() != NodePhase.JOINING;
 		if (isLost && hasReceivers() && !this.hasLost.getAndSet(true)) {
 			LOGGER.warn("An eviction from the cache '{}' is lost, because this instance has left the cluster. Let the"
@@ -251,10 +249,10 @@ final class CacheChannel {
 	}
 
 	private void onJoined() {
-		if (this.hasJoined || this.isUsedBeforeJoining) {
+		if (this.detachment.hasJoined() || this.isUsedBeforeJoining) {
 			clear(ClearCause.JOINED, null);
 		}
-		this.hasJoined = true;
+		this.detachment.onJoined();
 	}
 
 	private void clear(ClearCause cause, @Nullable Member origin) {

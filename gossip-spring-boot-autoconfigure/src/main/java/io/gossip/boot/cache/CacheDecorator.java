@@ -185,22 +185,23 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 			if (method.equals("getCache") && result instanceof Cache cache) {
 				CacheChannel channel = CacheDecorator.this.caches.get().find(String.valueOf(call.getArguments()[0]));
 				if (channel != null && (this.shared.containsKey(channel.name()) || canShare(cache))) {
-					return share(channel, cache);
+					return share(channel, cache, (CacheManager) Objects.requireNonNull(call.getThis()));
 				}
 			}
 			return result;
 		}
 
-		private SharedCache share(CacheChannel channel, Cache cache) {
+		private SharedCache share(CacheChannel channel, Cache cache, CacheManager source) {
 			String cacheName = channel.name();
 			LocalEntries local = this.entries.computeIfAbsent(cacheName, (absent) -> channel.connect());
-			local.add(cache);
+			local.add(cache, () -> source.getCache(cacheName));
 			SharedCache shared = this.shared.get(cacheName);
 			if (shared == null || !shared.target().equals(cache)) {
 				shared = new SharedCache(channel, local, !this.isInRefreshScope ? () -> cache : () -> {
 					// After a refresh, this creates and decorates the next manager.
 					CacheDecorator.this.beans.getBean(this.name);
-					return local.add(Objects.requireNonNullElse(this.manager.getCache(cacheName), cache));
+					return local.add(Objects.requireNonNullElse(this.manager.getCache(cacheName), cache),
+							() -> this.manager.getCache(cacheName));
 				});
 				this.shared.put(cacheName, shared);
 			}

@@ -183,8 +183,10 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 			// JCache's annotations ask a CachingConfigurer for a manager of their own.
 			boolean isUnsent = annotation.equals("CachePut") || this.decorator.hasManagerWithoutBean();
 			if (isUnsent && this.caches.find(cache) != null) {
-				throw unshareable(cache, "JCache's @" + annotation + " on " + ClassUtils.getQualifiedMethodName(method)
-						+ " would not be sent. Use Spring's annotations, or @CacheRemove with a CacheManager bean");
+				throw unshareable(cache,
+						"JCache's @" + annotation + " on " + ClassUtils.getQualifiedMethodName(method)
+								+ " would not always be sent. Use Spring's annotations, or @CacheRemove with a"
+								+ " CacheManager bean");
 			}
 		}
 	}

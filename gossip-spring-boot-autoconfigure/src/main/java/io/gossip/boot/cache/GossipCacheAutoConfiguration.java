@@ -86,7 +86,9 @@ public final class GossipCacheAutoConfiguration {
 	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties,
 			ConfigurableApplicationContext context) {
 		new PropertyCheck(context.getEnvironment()).check("cache", GossipProperties.Cache.class);
-		return new SharedCaches(node, properties.cache(), context::isClosed);
+		WarmUp warmUp = new WarmUp(context);
+		context.addApplicationListener(warmUp);
+		return new SharedCaches(node, properties.cache(), context::isClosed, warmUp::isThisThread);
 	}
 
 	@Configuration(proxyBeanMethods = false)

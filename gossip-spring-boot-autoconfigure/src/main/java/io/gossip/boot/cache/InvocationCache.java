@@ -79,8 +79,13 @@ final class InvocationCache implements Cache {
 		}
 		Loads.Load load = this.loads.find(this, key);
 		if (load != null) {
-			this.shared.whenStorable(() -> this.shared.entries.store(this.shared.target(), load, key, value), () -> {
-			});
+			this.shared.onReturn(load);
+			if (this.shared.isTransactionAware()) {
+				// A synchronized load around this one ends before the commit.
+				this.loads.recordPut(key, load);
+			}
+			this.shared.whenStorable(() -> this.shared.entries.store(this.shared.target(), load, key, value),
+					SharedCache.NOTHING);
 		}
 	}
 

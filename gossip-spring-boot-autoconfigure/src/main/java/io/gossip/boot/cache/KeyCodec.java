@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,21 @@ final class KeyCodec {
 
 	};
 
+	/**
+	 * A record's name has those of its components, because a deployment may reorder them.
+	 */
+	private static final ClassValue<String> NAMES = new ClassValue<>() {
+
+		@Override
+		protected String computeValue(Class<?> type) {
+			return !type.isRecord() ? type.getName()
+					: Arrays.stream(type.getRecordComponents())
+						.map(RecordComponent::getName)
+						.collect(Collectors.joining(",", type.getName() + "(", ")"));
+		}
+
+	};
+
 	private final Map<String, Class<?>> usedTypes = new ConcurrentHashMap<>();
 
 	/** Records the classes of a key that may get into the cache. */
@@ -107,8 +123,8 @@ final class KeyCodec {
 	}
 
 	private void register(Class<?> type) {
-		if (!this.usedTypes.containsKey(type.getName())) {
-			this.usedTypes.put(type.getName(), type);
+		if (!this.usedTypes.containsKey(NAMES.get(type))) {
+			this.usedTypes.put(NAMES.get(type), type);
 		}
 	}
 
@@ -156,7 +172,7 @@ final class KeyCodec {
 		}
 		else if (part instanceof Record) {
 			out.writeByte(RECORD);
-			out.writeUTF(part.getClass().getName());
+			out.writeUTF(NAMES.get(part.getClass()));
 			writeParts(out, part, depth);
 		}
 		else if (part.getClass() == SimpleKey.class || part instanceof List) {

@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +43,15 @@ final class Loads {
 	/** The version at the last invalidation of any key with a certain hash. */
 	private final long[] stripes = new long[STRIPES];
 
-	/** Has at most one entry for each read that was under way at the last clear. */
-	private final Set<Removal> removalsSinceClear = new HashSet<>();
+	private final LongSupplier clock;
 
 	private volatile long version;
 
 	private volatile long clearedVersion;
+
+	Loads(LongSupplier clock) {
+		this.clock = clock;
+	}
 
 	/** Returns an object that stands for this thread, but does not keep it in memory. */
 	static Object currentThread() {
@@ -66,7 +71,7 @@ final class Loads {
 		Load load = new Load(new Id(loader, key, key.hashCode()));
 		forget(loader, key);
 		this.loads.put(load.id, load);
-		this.loadsByHash.computeIfAbsent(load.id.hash, (absent) -> new HashSet<>()).add(load);
+		this.loadsByHash.computeIfAbsent(load.id.hash, (absent) -> new HashSet<>(2)).add(load);
 		if (this.loads.size() > MAX_LOADS) {
 			// Changed keys may have become equal, so this can remove a younger load.
 			abandon(Objects.requireNonNull(this.loads.remove(this.loads.keySet().iterator().next())));
@@ -81,14 +86,57 @@ final class Loads {
 	synchronized Load beginAsStored(Object loader, Object key) {
 		Load load = begin(loader, key);
 		load.mayHaveStored = true;
+		load.isFollowed = false;
 		return load;
 	}
 
-	/** Records that this thread puts a key, perhaps with data from one of its loads. */
-	synchronized void recordPut(Object key) {
+	/**
+	 * Records that this thread puts a key, perhaps with data from one of its loads.
+	 * @param own the load whose result it is, which is left alone, or null
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	synchronized void recordPut(Object key, @Nullable Load own) {
 		Object thread = currentThread();
-		for (Load load : this.loadsByHash.getOrDefault(key.hashCode(), Set.of())) {
-			load.mayHaveStored |= load.thread.equals(thread);
+		for (Load load : ofHash(key.hashCode())) {
+			if (load != own && load.thread.equals(thread)) {
+				load.mayHaveStored = true;
+				load.hasLeaked |= load.isFollowed && !load.hasReturned;
+			}
+		}
+	}
+
+	private Set<Load> ofHash(int hash) {
+		return this.loadsByHash.getOrDefault(hash, Set.of());
+	}
+
+	/**
+	 * Makes the loads obsolete that may have read or inherited what an obsolete one has
+	 * put before its end. They do not pass that on, or the loads of a key might never be
+	 * valid.
+	 */
+	synchronized void spoilOthers(Load leaked) {
+		ofHash(leaked.id.hash).stream().filter((load) -> !load.isObsolete).forEach((load) -> {
+			markObsolete(load);
+			load.isSpoiled = true;
+		});
+	}
+
+	/**
+	 * Records that the query of a load has returned.
+	 * @return when it became obsolete, if it is and has run beside another of its key
+	 */
+	OptionalLong onReturn(Load load) {
+		load.hasReturned = true;
+		if (!load.isObsolete || !load.isTimed) {
+			return OptionalLong.empty();
+		}
+		synchronized (this) {
+			// A load that has failed stays listed, so a much older one is no duplicate.
+			long lastedNanos = this.clock.getAsLong() - load.obsoleteNanos;
+			boolean hasDuplicate = ofHash(load.id.hash).stream()
+				.anyMatch((other) -> !other.hasReturned && other.id.key.equals(load.id.key)
+						&& (!other.isTimed || load.obsoleteNanos - other.obsoleteNanos <= lastedNanos));
+			return hasDuplicate ? OptionalLong.of(load.obsoleteNanos) : OptionalLong.empty();
 		}
 	}
 
@@ -122,8 +170,7 @@ final class Loads {
 			return ofHash.isEmpty() ? null : ofHash;
 		});
 		// A load that has changed threads, as a coroutine does, has hidden its puts.
-		load.mayHaveStored |= !load.thread.equals(currentThread());
-		return !(load.isObsolete && load.mayHaveStored);
+		return !load.isObsolete || (!load.mayHaveStored && load.isOfThisThread());
 	}
 
 	/**
@@ -134,16 +181,24 @@ final class Loads {
 	synchronized long invalidate(@Nullable Object key) {
 		long next = this.version + 1;
 		if (key == null) {
-			this.loads.values().forEach((load) -> load.isObsolete = true);
-			this.removalsSinceClear.clear();
+			this.loads.values().forEach(this::markObsolete);
 			this.clearedVersion = next;
 		}
 		else {
-			this.loadsByHash.getOrDefault(key.hashCode(), Set.of()).forEach((load) -> load.isObsolete = true);
+			ofHash(key.hashCode()).forEach(this::markObsolete);
 			this.stripes[stripeOf(key)] = next;
 		}
 		this.version = next;
 		return next;
+	}
+
+	private void markObsolete(Load load) {
+		if (!load.isTimed) {
+			load.obsoleteNanos = this.clock.getAsLong();
+			load.isTimed = true;
+		}
+		load.isSpoiled = false;
+		load.isObsolete = true;
 	}
 
 	/** Returns true if a key has been invalidated since a version, and rarely if not. */
@@ -155,9 +210,8 @@ final class Loads {
 		return this.clearedVersion > version;
 	}
 
-	/** Returns true only for the first call with these arguments since the last clear. */
-	synchronized boolean claimRemoval(Object nativeCache, Object key) {
-		return this.removalsSinceClear.add(new Removal(nativeCache, key));
+	long clearedVersion() {
+		return this.clearedVersion;
 	}
 
 	private static int stripeOf(Object key) {
@@ -173,9 +227,6 @@ final class Loads {
 
 	}
 
-	private record Removal(Object nativeCache, Object key) {
-	}
-
 	static final class Load {
 
 		private final Id id;
@@ -184,7 +235,23 @@ final class Loads {
 
 		private volatile boolean isObsolete;
 
-		private boolean mayHaveStored;
+		private volatile boolean mayHaveStored;
+
+		/** Whether all puts of its thread are made by the load itself. */
+		private boolean isFollowed = true;
+
+		/** Whether its thread has put the key before the load has returned. */
+		private volatile boolean hasLeaked;
+
+		/** Whether it is obsolete only because another one has leaked. */
+		private volatile boolean isSpoiled;
+
+		private volatile boolean hasReturned;
+
+		/** Whether {@link #obsoleteNanos} is set. */
+		private volatile boolean isTimed;
+
+		private long obsoleteNanos;
 
 		private Load(Id id) {
 			this.id = id;
@@ -196,6 +263,19 @@ final class Loads {
 
 		void makeObsolete() {
 			this.isObsolete = true;
+		}
+
+		void markStored() {
+			this.mayHaveStored = true;
+		}
+
+		boolean isOfThisThread() {
+			return this.thread.equals(currentThread());
+		}
+
+		/** Returns whether other loads may have got outdated data from this one. */
+		boolean hasLeakedOldData() {
+			return this.isObsolete && this.hasLeaked && !this.isSpoiled;
 		}
 
 	}

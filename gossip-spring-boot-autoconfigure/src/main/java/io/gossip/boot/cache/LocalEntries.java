@@ -1,11 +1,15 @@
 package io.gossip.boot.cache;
 
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,25 +30,47 @@ final class LocalEntries {
 	 */
 	private static final ThreadLocal<Boolean> APPLYING = new ThreadLocal<>();
 
-	final Loads loads = new Loads();
+	final Loads loads;
 
-	final SynchronizedLoads synchronizedLoads = new SynchronizedLoads(this.loads);
+	final SynchronizedLoads synchronizedLoads;
+
+	final SelfLoadingReads selfLoading = new SelfLoadingReads(this);
 
 	/** Holds a cache only as long as the manager or the application does. */
 	private final Set<Cache> caches = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+	/** One wrapper for each native cache whose manager keeps none. */
+	private final Map<Object, Cache> kept = Collections.synchronizedMap(new IdentityHashMap<>());
+
 	/** Stands for all wrappers of its native cache, if the manager creates many. */
 	private volatile @Nullable Cache latest;
 
-	/** Makes the invalidations of other instances reach a cache, and returns it. */
-	Cache add(Cache cache) {
+	LocalEntries(LongSupplier clock) {
+		this.loads = new Loads(clock);
+		this.synchronizedLoads = new SynchronizedLoads(this.loads);
+	}
+
+	/**
+	 * Makes the invalidations of other instances reach a cache, and returns it.
+	 * @param again asks the manager once more
+	 */
+	Cache add(Cache cache, Supplier<@Nullable Cache> again) {
 		Cache known = this.latest;
 		if (known == null || !Provider.isSame(known, cache)) {
 			Cache actual = AfterCompletion.unwrap(cache);
-			this.caches.add(actual);
+			if (!this.kept.containsKey(actual.getNativeCache()) && this.caches.add(actual)) {
+				keepIfTemporary(actual, again.get());
+			}
 			this.latest = actual;
 		}
 		return cache;
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private void keepIfTemporary(Cache cache, @Nullable Cache second) {
+		if (second != null && AfterCompletion.unwrap(second) != cache && Provider.isSame(second, cache)) {
+			this.kept.putIfAbsent(cache.getNativeCache(), cache);
+		}
 	}
 
 	boolean has(Cache cache) {
@@ -55,8 +81,11 @@ final class LocalEntries {
 	void store(Cache cache, Loads.Load load, Object key, @Nullable Object value) {
 		try {
 			if (!load.isObsolete()) {
-				this.loads.recordPut(key);
+				load.markStored();
 				put(cache, key, value);
+				// Waiting for the lock before the put would let an evicted value
+				// reappear.
+				this.loads.recordPut(key, load);
 			}
 		}
 		finally {
@@ -68,6 +97,10 @@ final class LocalEntries {
 	void end(Cache cache, Loads.@Nullable Load load, Object key) {
 		if (load != null && !this.loads.end(load)) {
 			remove(cache, key);
+			if (load.hasLeakedOldData()) {
+				this.loads.spoilOthers(load);
+				remove(cache, key);
+			}
 		}
 	}
 
@@ -87,7 +120,7 @@ final class LocalEntries {
 		synchronized (this.loads) {
 			isContested = this.loads.isInvalidatedSince(version, key);
 			own = this.loads.invalidate(key);
-			this.loads.recordPut(key);
+			this.loads.recordPut(key, null);
 		}
 		put(cache, key, value);
 		return () -> isContested || this.loads.isInvalidatedSince(own, key);

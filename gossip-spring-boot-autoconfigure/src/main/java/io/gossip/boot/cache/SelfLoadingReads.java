@@ -1,10 +1,13 @@
 package io.gossip.boot.cache;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
+import com.github.benmanes.caffeine.cache.Policy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -12,19 +15,56 @@ import org.springframework.cache.Cache;
 /**
  * The reads in which the cache stores a value itself, as it does with a
  * {@code CacheLoader} or a future. A clear skips such a load while it is under way.
- *
- * @param entries the entries of the cache
  */
-record SelfLoadingReads(LocalEntries entries) {
+final class SelfLoadingReads {
+
+	private final LocalEntries entries;
+
+	/** Has at most one entry for each read that was under way at the last clear. */
+	private final Map<Entry, Claim> claims = new HashMap<>();
+
+	private long clearedVersion;
+
+	SelfLoadingReads(LocalEntries entries) {
+		this.entries = entries;
+	}
 
 	/** Follows a plain read that has found a value, and has overlapped a clear. */
+	@SuppressWarnings("ReferenceEquality")
 	void onHitAfterClear(Cache cache, Object key) {
 		Provider provider = Provider.of(cache);
-		// In Caffeine, one removal covers all loads of a key, because it waits for them.
-		boolean isOneEnough = provider.hasLoader() && provider.isPlainCaffeine();
-		if (!isOneEnough || this.entries.loads.claimRemoval(provider.identity(), key)) {
+		if (!provider.hasLoader() || !provider.isPlainCaffeine()) {
 			LocalEntries.remove(cache, key);
+			return;
 		}
+		// In Caffeine, one removal covers all loads of a key, because it waits for them.
+		Claim own = new Claim(key, new CompletableFuture<>());
+		Claim first = claim(new Entry(provider.identity(), key), own);
+		if (first.removed.equals(own.removed)) {
+			try {
+				LocalEntries.remove(cache, key);
+			}
+			finally {
+				own.removed.complete(null);
+			}
+		}
+		else if (first.key != key) {
+			// With weakKeys(), an equal key is another entry.
+			first.removed.join();
+			if (CaffeineEntries.differ(provider.identity(), first.key, key)) {
+				LocalEntries.remove(cache, key);
+			}
+		}
+	}
+
+	/** Returns the first claim on an entry since the last clear. */
+	private synchronized Claim claim(Entry entry, Claim own) {
+		long version = this.entries.loads.clearedVersion();
+		if (version != this.clearedVersion) {
+			this.clearedVersion = version;
+			this.claims.clear();
+		}
+		return this.claims.computeIfAbsent(entry, (absent) -> own);
 	}
 
 	/** A plain lookup would call the cache's own loader instead of the given one. */
@@ -48,16 +88,47 @@ record SelfLoadingReads(LocalEntries entries) {
 
 	<T> CompletableFuture<T> retrieve(Cache cache, Object key, Supplier<CompletableFuture<T>> loader) {
 		AtomicReference<Loads.@Nullable Load> begun = new AtomicReference<>();
-		return cache.retrieve(key, () -> {
+		CompletableFuture<T> value = cache.retrieve(key, () -> {
 			begun.set(begin(key));
 			return loader.get();
-		}).whenComplete((value, failure) -> this.entries.end(cache, begun.get(), key));
+		});
+		if (Provider.of(cache).isPlainCaffeine()) {
+			// Caffeine now holds the future, which every later invalidation removes.
+			this.entries.end(cache, begun.get(), key);
+			return value.copy();
+		}
+		// If the caller could cancel this stage, the load would never end.
+		return value.whenComplete((result, failure) -> this.entries.end(cache, begun.get(), key)).copy();
 	}
 
 	/** Begins a load whose value the cache will put, perhaps during an outer load. */
 	private Loads.Load begin(Object key) {
-		this.entries.loads.recordPut(key);
+		this.entries.loads.recordPut(key, null);
 		return this.entries.loads.beginAsStored(new Object(), key);
+	}
+
+	private record Entry(Object nativeCache, Object key) {
+	}
+
+	/** The removal by the first reader of a key after a clear. */
+	private record Claim(Object key, CompletableFuture<Void> removed) {
+	}
+
+	/** This class is loaded only if there is Caffeine. */
+	private static final class CaffeineEntries {
+
+		private CaffeineEntries() {
+		}
+
+		/** Returns whether the second key has a value that the first has not. */
+		@SuppressWarnings({ "unchecked", "ReferenceEquality" })
+		static boolean differ(Object nativeCache, Object first, Object second) {
+			Policy<Object, Object> entries = ((com.github.benmanes.caffeine.cache.Cache<Object, Object>) nativeCache)
+				.policy();
+			Object value = entries.getIfPresentQuietly(second);
+			return value != null && value != entries.getIfPresentQuietly(first);
+		}
+
 	}
 
 }

@@ -50,7 +50,8 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 	private volatile List<String> unshared = List.of();
 
 	/** Opens the channels, and tells the others which invalidations this node wants. */
-	SharedCaches(GossipNode node, GossipProperties.Cache properties, BooleanSupplier isClosing) {
+	SharedCaches(GossipNode node, GossipProperties.Cache properties, BooleanSupplier isClosing,
+			BooleanSupplier isWarmingUp) {
 		this.services = node.services();
 		this.service = node.config().find(Settings.SERVICE).orElse("").toLowerCase(Locale.ROOT);
 		this.hasNamedManagers = !properties.managers().isEmpty();
@@ -63,8 +64,8 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 			throw new InvalidSettingException("cache.names", names, "must contain at most " + MAX_CACHES
 					+ " names together with gossip.cache.cross-service, and no empty one");
 		}
-		names.forEach((name) -> this.channels.put(name,
-				new CacheChannel(node, this.service, name, properties.crossService().contains(name), isClosing)));
+		names.forEach((name) -> this.channels.put(name, new CacheChannel(node, this.service, name,
+				properties.crossService().contains(name), isClosing, isWarmingUp)));
 		// Other contexts may have caches on the same node.
 		this.services.updateLibraryMetadata((entries) -> channels().stream()
 			.flatMap((channel) -> channel.ids().stream())

@@ -2,6 +2,7 @@ package io.gossip.boot.cache;
 
 import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -17,6 +18,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
@@ -28,8 +30,7 @@ final class SharingInterceptor extends CacheInterceptor {
 			&& ClassUtils.isPresent("reactor.core.publisher.Mono", SharingInterceptor.class.getClassLoader());
 
 	/** Passes the transaction of a reactive call to {@link #getCaches}. */
-	private static final ThreadLocal<Predicate<Runnable>> COMPLETION = ThreadLocal
-		.withInitial(() -> AfterCompletion::defer);
+	private static final ThreadLocal<@Nullable Predicate<Runnable>> COMPLETION = new ThreadLocal<>();
 
 	private final Supplier<SharedCaches> caches;
 
@@ -42,7 +43,19 @@ final class SharingInterceptor extends CacheInterceptor {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		COMPLETION.remove();
+		int[] depth = Fills.depth();
+		int outside = depth[0];
+		try {
+			return invokeWithCompletion(invocation);
+		}
+		finally {
+			depth[0] = outside;
+		}
+	}
+
+	private @Nullable Object invokeWithCompletion(MethodInvocation invocation) throws Throwable {
+		// Removing the entry on every call would take longer than a hit.
+		COMPLETION.set(null);
 		Method method = invocation.getMethod();
 		if (!REACTIVE || !(Publisher.class.isAssignableFrom(method.getReturnType())
 				|| KotlinDetector.isSuspendingFunction(method))) {
@@ -61,7 +74,10 @@ final class SharingInterceptor extends CacheInterceptor {
 	@Override
 	protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
 			CacheResolver resolver) {
-		Predicate<Runnable> completion = COMPLETION.get();
+		Predicate<Runnable> completion = Objects.requireNonNullElse(COMPLETION.get(), AfterCompletion::defer);
+		if (context.getOperation() instanceof CacheableOperation) {
+			Fills.depth()[0]++;
+		}
 		return super.getCaches(context, resolver).stream()
 			.map((cache) -> forOperation(cache, context.getOperation(), completion))
 			.toList();

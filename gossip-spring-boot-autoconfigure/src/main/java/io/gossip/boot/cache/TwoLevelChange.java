@@ -31,7 +31,7 @@ final class TwoLevelChange extends NoOpCache {
 		this.completion = completion;
 	}
 
-	/** The local level cannot tell this put from a load, so it would not send it. */
+	/** The local level may take this put for a load, and would then not send it. */
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		this.channel.caches().forEach((entries) -> entries.loads.invalidate(key));

@@ -106,7 +106,7 @@ enum AutoConfigurationRule {
 				only("org.springframework.cloud..", root, "discovery", "loadbalancer"),
 				only("org.springframework.cloud.loadbalancer..", root, "loadbalancer"),
 				only("reactor..", root, "discovery", "loadbalancer", "revocation", "cache"),
-				only("org.springframework.boot.cache..", root, "cache"),
+				only("org.springframework.boot.cache..", root, "cache"), only("com.github.benmanes..", root, "cache"),
 				only("org.springframework.http..", root, "loadbalancer", "revocation"),
 				only("org.springframework.web..", root, "loadbalancer", "revocation"),
 				only("jakarta.servlet..", root, "revocation"), only("org.springframework.transaction..", root, "cache"),

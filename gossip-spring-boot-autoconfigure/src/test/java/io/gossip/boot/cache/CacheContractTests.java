@@ -20,9 +20,12 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -43,6 +46,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * What a shared cache promises for every way to read, every provider and every
@@ -127,7 +131,7 @@ class CacheContractTests {
 					}
 				}
 				actors.values().forEach(Actor::release);
-				actors.values().forEach((actor) -> actor.ended.join());
+				actors.values().forEach(Actor::finish);
 				applications.run(0.02);
 				assertThat(read(read)).as("%s reads and %s in the order %s", read, changes, order)
 					.isEqualTo(this.row.get());
@@ -155,6 +159,53 @@ class CacheContractTests {
 				}
 			}
 		});
+	}
+
+	@Test
+	void aSynchronizedLoadDoesNotKeepWhatAnObsoleteOneHasPassedThroughANestedCall() {
+		assumeThat(this.setup).as("a loader cannot read its own cache").isNotEqualTo(Setup.CACHE_LOADER);
+		forget();
+		Actor obsolete = new Actor((pause) -> local.getSynchronized(() -> {
+			int price = query();
+			pause.run();
+			local.get(() -> price);
+			pause.run();
+			return price;
+		}));
+		Actor valid = new Actor((pause) -> local.getSynchronized(() -> {
+			pause.run();
+			int price = local.get(this::query);
+			pause.run();
+			return price;
+		}));
+		obsolete.step();
+		this.row.incrementAndGet();
+		forget();
+		List.of(valid, obsolete, valid, obsolete, valid).forEach(Actor::step);
+		Stream.of(valid, obsolete).forEach(Actor::finish);
+		assertThat(read(Read.PLAIN)).isEqualTo(this.row.get());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void whatAnObsoleteSynchronizedLoadPutsInATransactionDoesNotStay(boolean isDirect) {
+		assumeThat(this.setup).as("a loader cannot write its own cache").isNotEqualTo(Setup.CACHE_LOADER);
+		forget();
+		inTransaction(() -> local.getSynchronized(() -> {
+			int price = this.row.getAndIncrement();
+			Caller.onAnotherThread(remote::evict);
+			applications.run(0.02);
+			if (isDirect) {
+				shared.put("tea", price);
+				return price;
+			}
+			return local.get(() -> price);
+		}));
+		assertThat(read(Read.PLAIN)).isEqualTo(this.row.get());
+	}
+
+	private static void inTransaction(Runnable work) {
+		new TransactionTemplate(new SharedCachesTests.NoTransactions()).executeWithoutResult((status) -> work.run());
 	}
 
 	private void forget() {
@@ -239,12 +290,13 @@ class CacheContractTests {
 
 	enum Change {
 
-		EVICT, PUT, CLEAR;
+		EVICT, PUT, DIRECT_PUT, CLEAR;
 
 		void apply(Prices prices, int price) {
 			switch (this) {
 				case EVICT -> prices.evict();
 				case PUT -> prices.put(price);
+				case DIRECT_PUT -> prices.putDirectly(price);
 				case CLEAR -> prices.clear();
 			}
 		}
@@ -328,9 +380,22 @@ class CacheContractTests {
 			this.resumed.release(100);
 		}
 
+		void finish() {
+			release();
+			this.ended.join();
+		}
+
 	}
 
 	static class Prices {
+
+		@Autowired
+		@Qualifier("local")
+		private CacheManager manager;
+
+		public void putDirectly(int price) {
+			this.manager.getCache("prices").put("tea", price);
+		}
 
 		@Cacheable(cacheNames = "prices", key = "'tea'")
 		public int get(IntSupplier query) {

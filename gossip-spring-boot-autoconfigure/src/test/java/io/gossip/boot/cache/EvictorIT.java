@@ -18,7 +18,7 @@ class EvictorIT {
 		Set<Object> evicted = ConcurrentHashMap.newKeySet();
 		try (GossipNode node = GossipNode.builder().standalone().build()) {
 			Evictor evictor = new Evictor(node.services(), unblocked::completeExceptionally);
-			LocalEntries cache = new CacheChannel(node, "shop", "prices", false, () -> false).connect();
+			LocalEntries cache = new CacheChannel(node, "shop", "prices", false, () -> false, () -> false).connect();
 			cache.add(new ConcurrentMapCache("prices") {
 
 				@Override
@@ -29,7 +29,7 @@ class EvictorIT {
 					evicted.add(key);
 				}
 
-			});
+			}, () -> null);
 			for (int i = 0; i < 100; i++) {
 				evictor.invalidate(cache, "blocked");
 				evictor.invalidate(cache, i);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.cache.interceptor.SimpleKey;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** The bytes of cache invalidations, on which instances of all versions must agree. */
 class GoldenInvalidationsTests {
@@ -42,7 +43,9 @@ class GoldenInvalidationsTests {
 		}
 		addKeys("numbers", 1L, 2, (short) 3, (byte) 4, 5.5, 6.5f, BigInteger.TEN, new BigDecimal("7.50"));
 		addKeys("texts", "b\u00fccher", 'c', true, new UUID(1, 2), LocalDate.of(2026, 1, 2), Instant.ofEpochSecond(3));
-		addKeys("composite", DayOfWeek.MONDAY, new Product("tea"), new SimpleKey("a", null), List.of(1, 2));
+		keepRecordWithoutComponents();
+		addKeys("composite-with-components", DayOfWeek.MONDAY, new Product("tea"), new SimpleKey("a", null),
+				List.of(1, 2));
 		SimulatedNode node = Simulation.builder()
 			.nodes(1)
 			.configure((each, config) -> config.set(Settings.SERVICE, "Orders"))
@@ -53,6 +56,18 @@ class GoldenInvalidationsTests {
 		this.golden.add("metadata", node.cluster().localMember().metadata().get("gossip.caches"));
 		this.golden.add("topic-prefix", NodeServices.CACHE_TOPIC_PREFIX);
 		this.golden.assertMatches("invalidations-v1");
+	}
+
+	/**
+	 * An earlier version sends such a key, which must cause a clear rather than a guess.
+	 */
+	private void keepRecordWithoutComponents() {
+		Invalidation earlier = Invalidation.CODEC.decode(Golden.bytes("invalidations-v1", "keys.composite"));
+		KeyCodec codec = new KeyCodec();
+		codec.use(List.of(DayOfWeek.MONDAY, new Product("tea")));
+		assertThat(codec.decode(earlier.keys().get(0))).isEqualTo(DayOfWeek.MONDAY);
+		assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(earlier.keys().get(1)));
+		add("keys.composite", earlier);
 	}
 
 	private record Product(String name) {

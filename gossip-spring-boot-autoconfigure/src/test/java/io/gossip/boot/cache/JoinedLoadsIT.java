@@ -185,7 +185,7 @@ class JoinedLoadsIT {
 
 	@Test
 	void aThreadThatJoinsALoadAfterItWasStoredAndEvictedLoadsAgain() {
-		Loads loads = new Loads();
+		Loads loads = new Loads(() -> 0);
 		SynchronizedLoads cache = new SynchronizedLoads(loads);
 		Caller loader = Caller
 			.paused((pause) -> cache.get("tea", Provider.of(this.plain), () -> 1, () -> null, (load, value) -> {
@@ -201,7 +201,7 @@ class JoinedLoadsIT {
 	/** That value may be older than an invalidation which has yet to remove it. */
 	@Test
 	void aWaiterDoesNotTakeAValueThatTheLoadingThreadHasFoundInTheCache() {
-		SynchronizedLoads cache = new SynchronizedLoads(new Loads());
+		SynchronizedLoads cache = new SynchronizedLoads(new Loads(() -> 0));
 		AtomicInteger lookups = new AtomicInteger();
 		Caller finder = Caller.paused((pause) -> cache.get("tea", Provider.of(this.plain), () -> -1, () -> {
 			if (lookups.incrementAndGet() == 1) {

@@ -3,6 +3,7 @@ package io.gossip.boot.cache;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -42,6 +43,16 @@ class KeyCodecTests {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.codec.decode(KeyCodec.encode(key)))
 				.withMessageContaining("has not used its class");
 		}
+	}
+
+	@Test
+	void aRecordWhoseComponentsADeploymentHasSwappedIsUnknown() {
+		record Route(String from, String to) {
+		}
+		this.codec.use(new Route("a", "b"));
+		String sent = new String(KeyCodec.encode(new Route("a", "b")).array(), StandardCharsets.ISO_8859_1);
+		ByteBuffer swapped = StandardCharsets.ISO_8859_1.encode(sent.replace("from,to", "to,from"));
+		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.decode(swapped));
 	}
 
 	@Test

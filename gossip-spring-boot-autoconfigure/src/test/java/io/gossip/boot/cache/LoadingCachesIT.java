@@ -1,6 +1,7 @@
 package io.gossip.boot.cache;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -110,6 +111,33 @@ class LoadingCachesIT {
 		Cache first = this.manager.apply(new TenantCache(caffeine, 2));
 		Cache second = this.manager.apply(new TenantCache(caffeine, 4));
 		assertThatNoLoadOutlastsAClear(List.of(read(first, 1, isSync), read(second, 1, isSync)), first::clear);
+	}
+
+	@Test
+	void equalKeysOfACacheWithWeakKeysAreEachRemoved() {
+		// The keys must not share a lock, which their identity decides.
+		Cache prices = this.manager.apply(new CaffeineCache("prices",
+				Caffeine.newBuilder().weakKeys().initialCapacity(1024).build((key) -> load())));
+		List<Integer> first = new ArrayList<>();
+		List<Integer> second = Stream.generate(() -> new ArrayList<Integer>())
+			.filter((key) -> ((System.identityHashCode(key) ^ System.identityHashCode(first)) & 0x10001) == 1)
+			.findFirst()
+			.orElseThrow();
+		assertThatNoLoadOutlastsAClear(
+				List.of(() -> prices.get(first, Integer.class), () -> prices.get(second, Integer.class)),
+				prices::clear);
+	}
+
+	@Test
+	void readersWithEqualKeysOfTheirOwnCauseOneMoreLoad() {
+		Cache prices = this.manager.apply(new CaffeineCache("prices", caffeine()));
+		Supplier<Object> read = () -> prices.get(new ArrayList<>(), Integer.class);
+		Caller loader = pausedAt(this.duringLoad, read);
+		List<Caller> waiters = Stream.generate(() -> pausedAt(this.beforeLookup, read)).limit(5).toList();
+		prices.clear();
+		loader.finish();
+		waiters.forEach(Caller::finish);
+		assertThat(this.loads).hasValue(2);
 	}
 
 	@Test

@@ -1,5 +1,8 @@
 package io.gossip.boot.cache;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -8,9 +11,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -142,12 +147,52 @@ class ObsoleteLoadsIT {
 		assertThat(this.cache.get("tea", Integer.class)).isEqualTo(2);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void anObsoleteAsynchronousLoadRemovesWhatAnyThreadHasPut(boolean isSync) {
+	@Test
+	void anObsoleteSynchronizedFutureLeavesANewerOneAlone() {
 		CompletableFuture<Integer> query = new CompletableFuture<>();
-		CompletableFuture<Integer> result = isSync ? this.prices.getLaterSynchronized(query)
-				: this.prices.getLater(query);
+		this.prices.getLaterSynchronized(query);
+		this.cache.evict("tea");
+		CompletableFuture<Integer> newer = new CompletableFuture<>();
+		this.prices.getLaterSynchronized(newer);
+		query.complete(1);
+		newer.complete(2);
+		assertThat(this.prices.getLaterSynchronized(CompletableFuture.completedFuture(3))).isCompletedWithValue(2);
+	}
+
+	/**
+	 * Each second, some loads begin and their keys are evicted. They take some seconds.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "1, 10, 4, 20, true", "1, 200, 8, 1, false", "100, 1, 1, 20, false", "1, 5, 1, 20, false" })
+	void onlyLoadsOfOneKeyThatKeepPilingUpAreAWarning(int keys, int readers, int seconds, int evictions,
+			boolean warns) {
+		Deque<List<Runnable>> running = new ArrayDeque<>();
+		for (int second = 0; second < 30; second++) {
+			List<Runnable> begun = new ArrayList<>();
+			for (int i = 0; i < keys * readers && second < evictions; i++) {
+				Cache call = new InvocationCache((SharedCache) this.cache, new CacheableOperation.Builder().build(),
+						(action) -> false);
+				String key = (keys == 1) ? "tea" : second + "-" + i;
+				call.get(key);
+				begun.add(() -> call.put(key, 1));
+			}
+			if (second < evictions) {
+				this.cache.clear();
+			}
+			running.add(begun);
+			this.applications.run(1);
+			if (running.size() == seconds) {
+				running.remove().forEach(Runnable::run);
+			}
+		}
+		assertThat(TestNode.status(this.context).warnings()).hasSize(warns ? 1 : 0)
+			.allMatch((text) -> text.contains("sync = true"));
+	}
+
+	@Test
+	void anObsoleteAsynchronousLoadRemovesWhatAnyThreadHasPut() {
+		CompletableFuture<Integer> query = new CompletableFuture<>();
+		CompletableFuture<Integer> result = this.prices.getLater(query);
 		this.cache.evict("tea");
 		Caller.onAnotherThread(() -> {
 			this.cache.put("tea", 1);
