@@ -99,6 +99,10 @@ final class KeyCodec {
 
 	/** Records the classes of a key that may get into the cache. */
 	void use(Object key) {
+		// Every hit gets here, and a failed check for an interface takes as long as the hit.
+		if (key instanceof String || key instanceof Number) {
+			return;
+		}
 		try {
 			use(key, 0);
 		}
