@@ -15,6 +15,7 @@ import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.TemporaryHome;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ class JvmVariantsIT {
 		TestNode.cluster(this.quotes).values().put("flag", "on");
 		try (ChildProcess application = ChildProcess
 			.command(Path.of(home, "bin", "java").toString(), "-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1",
-					"-cp", ChildProcess.classPath(), Caller.class.getName())
+					"-Duser.home=" + TemporaryHome.path(), "-cp", ChildProcess.classPath(), Caller.class.getName())
 			.arguments(arguments("--spring.threads.virtual.enabled=true"))
 			.start()) {
 			application.awaitOutput("The answer is hello");

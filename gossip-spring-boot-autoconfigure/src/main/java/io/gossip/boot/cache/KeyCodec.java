@@ -99,7 +99,8 @@ final class KeyCodec {
 
 	/** Records the classes of a key that may get into the cache. */
 	void use(Object key) {
-		// Every hit gets here, and a failed check for an interface takes as long as the hit.
+		// Every hit gets here, and a failed check for an interface takes as long as the
+		// hit.
 		if (key instanceof String || key instanceof Number) {
 			return;
 		}
