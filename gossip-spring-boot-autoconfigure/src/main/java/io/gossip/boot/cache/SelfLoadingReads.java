@@ -40,7 +40,7 @@ final class SelfLoadingReads {
 		// In Caffeine, one removal covers all loads of a key, because it waits for them.
 		Claim own = new Claim(key, new CompletableFuture<>());
 		Claim first = claim(new Entry(provider.identity(), key), own);
-		if (first.removed.equals(own.removed)) {
+		if (first == own) {
 			try {
 				LocalEntries.remove(cache, key);
 			}
