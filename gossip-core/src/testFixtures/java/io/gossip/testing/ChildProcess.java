@@ -61,9 +61,11 @@ public final class ChildProcess implements AutoCloseable {
 		return new Command(program).arguments(arguments);
 	}
 
-	/** Describes a run of a tool of the test's JDK, such as {@code keytool}. */
+	/** Describes a run of a tool of the test's JDK, such as {@code keytool}. A JVM gets the home of the test. */
 	public static Command jdkTool(String name, String... arguments) {
-		return command(Path.of(System.getProperty("java.home"), "bin", name).toString(), arguments);
+		Command tool = command(Path.of(System.getProperty("java.home"), "bin", name).toString());
+		return (name.equals("java") ? tool.arguments("-Duser.home=" + System.getProperty("user.home")) : tool)
+			.arguments(arguments);
 	}
 
 	/**
@@ -73,7 +75,6 @@ public final class ChildProcess implements AutoCloseable {
 	 */
 	public static Command java(String... arguments) {
 		return jdkTool("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
-			.arguments("-Duser.home=" + System.getProperty("user.home"))
 			.environment("CLASSPATH", classPath())
 			.arguments(arguments);
 	}

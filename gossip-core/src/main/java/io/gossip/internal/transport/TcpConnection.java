@@ -1,6 +1,8 @@
 package io.gossip.internal.transport;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -25,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * A write succeeds even if a middlebox has forgotten the connection, so only received
  * bytes prove that it is alive. A side that has received frames and has nothing to send
  * therefore acknowledges them with an empty frame.
+ *
+ * <p>
+ * Netty keeps what it cannot write yet in direct memory, and blocks the event loop if
+ * that runs out. Frames therefore wait on the heap, and reach the channel in slices.
  */
 final class TcpConnection extends ChannelInboundHandlerAdapter {
 
@@ -56,6 +62,17 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	private int outdatedSweeps;
 
 	private int unsentBytes;
+
+	/** The part of {@link #unsentBytes} that the channel has. */
+	private int channelBytes;
+
+	/** Whether the first waiting frame is encrypted, and may be partly written. */
+	private boolean isFirstBegun;
+
+	private boolean isWriting;
+
+	/** What follows once all waiting frames are written. */
+	private final List<Runnable> afterWrites = new ArrayList<>();
 
 	private long lastUsedNanos = System.nanoTime();
 
@@ -185,9 +202,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	private void open() {
 		this.state = State.OPEN;
 		this.lastUsedNanos = System.nanoTime();
-		while (!this.waiting.isEmpty()) {
-			write(this.waiting.remove());
-		}
+		writeWaiting();
 		flush();
 	}
 
@@ -216,38 +231,79 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 * is sent or lost.
 	 */
 	void send(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
-		Frame frame = new Frame(bytes, result);
 		this.unsentBytes += bytes.readableBytes();
-		if (this.state == State.HANDSHAKE) {
-			this.waiting.add(frame);
+		this.waiting.add(new Frame(bytes, result));
+		writeWaiting();
+	}
+
+	/** Hands the channel as much as it may hold. A write that fails at once reenters. */
+	private void writeWaiting() {
+		Channel open = this.channel;
+		if (this.isWriting || open == null || this.state == State.HANDSHAKE) {
+			return;
 		}
-		else {
-			write(frame);
+		this.isWriting = true;
+		try {
+			while (!this.waiting.isEmpty() && this.endpoint.roomInChannel(this.channelBytes) > 0) {
+				if (this.isFirstBegun || beginFirst()) {
+					writeSlice(open);
+				}
+			}
+		}
+		finally {
+			this.isWriting = false;
+		}
+		while (this.waiting.isEmpty() && !this.afterWrites.isEmpty()) {
+			Runnable action = this.afterWrites.remove(0);
+			open.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> action.run());
 		}
 	}
 
-	private void write(Frame frame) {
+	/** Encrypts the first frame, or drops it and returns false. */
+	private boolean beginFirst() {
+		Frame frame = this.waiting.element();
 		int bytes = frame.bytes.readableBytes();
-		if (this.channel == null || !isForPeer(frame)) {
+		if (!isForPeer(frame)) {
 			release(bytes);
-			frame.lose();
-			return;
+			this.waiting.remove().lose();
+			return false;
 		}
 		this.lastFrame = LastFrame.SENT;
 		this.unacknowledgedSweeps = Math.max(this.unacknowledgedSweeps, 0);
 		ConnectionCipher cipher = this.handshake.cipher();
 		if (cipher != null) {
 			encrypt(cipher, frame.bytes);
+			release(bytes - frame.bytes.readableBytes());
 		}
-		this.channel.write(frame.bytes).addListener((future) -> {
+		this.isFirstBegun = true;
+		return true;
+	}
+
+	private void writeSlice(Channel open) {
+		Frame frame = this.waiting.element();
+		int bytes = Math.min(frame.bytes.readableBytes(), this.endpoint.roomInChannel(this.channelBytes));
+		boolean isLast = bytes == frame.bytes.readableBytes();
+		if (isLast) {
+			this.waiting.remove();
+			this.isFirstBegun = false;
+		}
+		this.channelBytes += bytes;
+		this.endpoint.countInChannels(bytes);
+		open.write(isLast ? frame.bytes : frame.bytes.readRetainedSlice(bytes)).addListener((future) -> {
+			this.channelBytes -= bytes;
+			this.endpoint.countInChannels(-bytes);
 			if (!future.isSuccess()) {
 				frame.loseResult();
 				return;
 			}
 			this.lastUsedNanos = System.nanoTime();
 			release(bytes);
-			if (frame.result != null) {
+			if (isLast && frame.result != null) {
 				frame.result.complete(null);
+			}
+			if (this.channelBytes == 0 && !this.waiting.isEmpty()) {
+				writeWaiting();
+				open.flush();
 			}
 		});
 	}
@@ -300,7 +356,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private void writeUnframed(byte[] bytes) {
-		if (this.channel != null) {
+		// Within a frame, the rest of that frame has to serve as the sign of life.
+		if (this.channel != null && !this.isFirstBegun) {
 			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
 		}
 	}
@@ -325,8 +382,10 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private void afterWrites(Runnable action) {
+		this.afterWrites.add(action);
+		writeWaiting();
 		if (this.channel != null) {
-			this.channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> action.run());
+			this.channel.flush();
 		}
 	}
 

@@ -74,6 +74,14 @@ public final class TcpEndpoint {
 	 */
 	static final int MAX_UNSENT_MESSAGE_BYTES = MAX_UNSENT_BYTES_PER_CONNECTION / 4;
 
+	/** What the channels may hold in direct memory together, beyond their minimum. */
+	private static final int MAX_SHARED_CHANNEL_BYTES = 1 << 20;
+
+	/** What each channel may always hold, so that stalled peers hold up no other. */
+	private static final int MIN_CHANNEL_BYTES = 4 * 1024;
+
+	private static final int MAX_CHANNEL_BYTES = 64 * 1024;
+
 	/** Direct messages are flushed together until this many bytes wait. */
 	private static final int BATCH_BYTES = 32 * 1024;
 
@@ -138,6 +146,8 @@ public final class TcpEndpoint {
 	private @Nullable Channel server;
 
 	private long unsentBytes;
+
+	private int channelBytes;
 
 	private @Nullable ScheduledFuture<?> nextSweep;
 
@@ -272,11 +282,8 @@ public final class TcpEndpoint {
 			SendErrors.lose(result, "the connection to the receiver is closed");
 			return;
 		}
-		// A frame is encrypted in place after the handshake, so it needs a heap buffer
-		// with room for the overhead.
-		ByteBuf frame = this.security.keys().isEncrypted()
-				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.security.overheadBytes())
-				: ByteBufAllocator.DEFAULT.directBuffer(bytes);
+		// A frame is encrypted in place, so it needs room for the overhead.
+		ByteBuf frame = ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.security.overheadBytes());
 		frame.writeInt(length);
 		frame.writeBytes(buffer, offset, length);
 		this.unsentBytes += bytes;
@@ -403,6 +410,16 @@ public final class TcpEndpoint {
 		this.strangers.remove(connection);
 		sweepSoon();
 		this.inbound.onFrame(connection.remote(), buffer, offset, length);
+	}
+
+	/** Returns how much more a channel may be given, if it holds these bytes. */
+	int roomInChannel(int held) {
+		return Math.min(MAX_CHANNEL_BYTES - held,
+				Math.max(MIN_CHANNEL_BYTES - held, MAX_SHARED_CHANNEL_BYTES - this.channelBytes));
+	}
+
+	void countInChannels(int bytes) {
+		this.channelBytes += bytes;
 	}
 
 	/** Notes that bytes no longer wait on a connection. */

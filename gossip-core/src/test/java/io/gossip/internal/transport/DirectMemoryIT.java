@@ -1,0 +1,70 @@
+package io.gossip.internal.transport;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+import io.gossip.Codec;
+import io.gossip.Topic;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+import io.gossip.testing.ChildProcess;
+import io.gossip.testing.TestNodes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static io.gossip.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A publisher has no more direct memory than a buildpack gives it. */
+@Tag("system")
+class DirectMemoryIT {
+
+	private static final int SUBSCRIBERS = 30;
+
+	private static final int MESSAGES = 1000;
+
+	private static GossipConfig.Builder config(String name) {
+		return TestNodes.withDefaultDetection(TestNodes.patient("shop", name))
+			.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10));
+	}
+
+	/** Joins the seed, and publishes one batch. */
+	public static void main(String[] seeds) throws Exception {
+		GossipNode node = GossipNode.builder().config(config("publisher").build()).seeds(seeds).start();
+		Topic<byte[]> topic = node.cluster().topic("prices", Codec.bytes());
+		eventually("all members", () -> node.cluster().view().size() == SUBSCRIBERS + 1);
+		Stream.generate(() -> topic.publishAsync(new byte[3072]))
+			.limit(MESSAGES)
+			.toList()
+			.forEach((stage) -> stage.toCompletableFuture().join());
+		Thread.currentThread().join();
+	}
+
+	@Test
+	void aLargeBatchReachesAllSubscribersAndNobodyFails() {
+		AtomicInteger heard = new AtomicInteger();
+		try (TestNodes nodes = new TestNodes()) {
+			List<GossipNode> subscribers = new ArrayList<>();
+			for (int i = 0; i < SUBSCRIBERS; i++) {
+				GossipNode node = nodes.started(config("n" + i),
+						subscribers.stream().limit(1).toArray(GossipNode[]::new));
+				node.cluster().topic("prices", Codec.bytes()).subscribe((message) -> heard.incrementAndGet());
+				subscribers.add(node);
+			}
+			try (ChildProcess publisher = ChildProcess
+				.java("-XX:MaxDirectMemorySize=10M", DirectMemoryIT.class.getName(),
+						TestNodes.addressOf(subscribers.get(0)).toString())
+				.start()) {
+				eventually("all messages", Duration.ofMinutes(2), Duration.ofMillis(50),
+						() -> heard.get() == SUBSCRIBERS * MESSAGES);
+				assertThat(subscribers).allMatch((node) -> node.diagnostics().status().failures() == 0);
+				assertThat(publisher.output()).doesNotContain("OutOf");
+			}
+		}
+	}
+
+}
