@@ -16,8 +16,9 @@ import java.util.function.Consumer;
  * <p>
  * The messages that one member publishes arrive in order and at most once. A subscriber
  * that misses some, or whose listeners fall behind, fetches them from the publisher's
- * history, which covers five minutes and 4 MB for each topic. If that is not possible, it
- * gets a {@link MessagesMissed}, and should read the current state from its source.
+ * history, which covers five minutes, 4 MB for each topic and 32 MB for all together. If
+ * that is not possible, it gets a {@link MessagesMissed}, and should read the current
+ * state from its source.
  *
  * <p>
  * Message listeners and missed listeners of one topic share one queue, so they never run

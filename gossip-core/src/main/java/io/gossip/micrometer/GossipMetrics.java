@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import io.gossip.Internal;
 import io.gossip.Member;
@@ -33,6 +33,7 @@ import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
@@ -84,7 +85,7 @@ public final class GossipMetrics implements MeterBinder {
 
 	private final List<Timer> stallTimers = new CopyOnWriteArrayList<>();
 
-	private final Map<String, CopyOnWriteArrayList<Timer>> latenessTimers = new ConcurrentHashMap<>();
+	private final Map<String, JobMeters> jobs = new ConcurrentHashMap<>();
 
 	private final CopyOnWriteArrayList<MeterRegistry> described = new CopyOnWriteArrayList<>();
 
@@ -238,16 +239,19 @@ public final class GossipMetrics implements MeterBinder {
 
 	private void bindJob(MeterRegistry registry, String name) {
 		Tags own = serviceTag().and(GossipMeters.Tags.NAME.asString(), name);
-		Counters.JobCounts counts = Objects.requireNonNull(this.counters.jobs().get(name));
-		counter(registry, GossipMeters.JOB_RUNS, own, (self) -> counts.runs().get());
-		counter(registry, GossipMeters.JOB_FAILURES, own, (self) -> counts.failures().get());
-		gauge(registry, GossipMeters.JOB_OVERDUE, own, (node) -> seconds(node, name, JobStatus::overdue));
-		gauge(registry, GossipMeters.JOB_RUNNING, own, (node) -> seconds(node, name, JobStatus::runningFor));
-		latenessTimersOf(name).addIfAbsent(timer(GossipMeters.JOB_LATENESS).tags(own).register(registry));
-	}
-
-	private CopyOnWriteArrayList<Timer> latenessTimersOf(String job) {
-		return this.latenessTimers.computeIfAbsent(job, (absent) -> new CopyOnWriteArrayList<>());
+		Counters.JobCounts counts = this.counters.jobs().get(name);
+		if (counts != null) {
+			Timer lateness = timer(GossipMeters.JOB_LATENESS).tags(own).register(registry);
+			JobMeters meters = this.jobs.computeIfAbsent(name,
+					(absent) -> new JobMeters(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>()));
+			meters.lateness.addIfAbsent(lateness);
+			Stream.of(lateness, counter(registry, GossipMeters.JOB_RUNS, own, (self) -> counts.runs().get()),
+					counter(registry, GossipMeters.JOB_FAILURES, own, (self) -> counts.failures().get()),
+					gauge(registry, GossipMeters.JOB_OVERDUE, own, (node) -> seconds(node, name, JobStatus::overdue)),
+					gauge(registry, GossipMeters.JOB_RUNNING, own,
+							(node) -> seconds(node, name, JobStatus::runningFor)))
+				.forEach((meter) -> meters.removals.add(() -> registry.remove(meter)));
+		}
 	}
 
 	private static double seconds(GossipNode node, String job, Function<JobStatus, @Nullable Duration> figure) {
@@ -259,16 +263,16 @@ public final class GossipMetrics implements MeterBinder {
 		return (eligible != null) ? eligible : Double.NaN;
 	}
 
-	private void counter(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipMetrics> value) {
-		FunctionCounter.builder(meter.getName(), this, value)
+	private Meter counter(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipMetrics> value) {
+		return FunctionCounter.builder(meter.getName(), this, value)
 			.description(meter.description())
 			.baseUnit(meter.getBaseUnit())
 			.tags(this.tags.and(own))
 			.register(registry);
 	}
 
-	private void gauge(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipNode> value) {
-		Gauge.builder(meter.getName(), this.node, value)
+	private Meter gauge(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipNode> value) {
+		return Gauge.builder(meter.getName(), this.node, value)
 			.description(meter.description())
 			.baseUnit(meter.getBaseUnit())
 			.tags(this.tags.and(own))
@@ -281,6 +285,9 @@ public final class GossipMetrics implements MeterBinder {
 
 	private static Duration[] millis(long... values) {
 		return LongStream.of(values).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
+	}
+
+	private record JobMeters(CopyOnWriteArrayList<Timer> lateness, List<Runnable> removals) {
 	}
 
 	/** Feeds the timers, and keeps the failures of a registry from the node thread. */
@@ -311,7 +318,18 @@ public final class GossipMetrics implements MeterBinder {
 
 		@Override
 		public void onJobRun(String name, long latenessNanos) {
-			record(latenessTimersOf(name), latenessNanos);
+			JobMeters meters = GossipMetrics.this.jobs.get(name);
+			if (meters != null) {
+				record(meters.lateness, latenessNanos);
+			}
+		}
+
+		@Override
+		public void onJobRemoved(String name) {
+			JobMeters meters = GossipMetrics.this.jobs.remove(name);
+			if (meters != null) {
+				meters.removals.forEach(Runnable::run);
+			}
 		}
 
 		@Override

@@ -2,6 +2,7 @@ package io.gossip.revocation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -33,6 +34,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.config.WhenUnconfirmed;
+import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.Formats;
 import io.gossip.spi.NodeServices;
@@ -270,12 +272,21 @@ public final class Revocations implements AutoCloseable {
 	 * @param node the name of the node, which need not be a member
 	 * @param reason the reason, which is recorded in the list
 	 * @param by the person or node that made the decision
-	 * @throws IllegalArgumentException if the name is blank or has control characters
+	 * @throws IllegalArgumentException if the name is blank, has control characters or
+	 * more than 128 bytes
+	 * @throws GossipException.LimitReached if the list would exceed
+	 * {@link RevocationList#MAX_BYTES}
 	 * @throws IllegalStateException if this object is not started
 	 * @throws GossipException if the store does not answer; the message says whether the
 	 * change may have been made
 	 */
 	public void revoke(String node, String reason, String by) {
+		int bytes = node.getBytes(StandardCharsets.UTF_8).length;
+		if (bytes > WireLimits.MAX_NAME_BYTES) {
+			throw new IllegalArgumentException(
+					"The name to revoke has " + bytes + " bytes, but that of a node has at most "
+							+ WireLimits.MAX_NAME_BYTES + ". Give the gossip.node.name of one instance");
+		}
 		Revocation revocation = new Revocation(node, this.services.now().truncatedTo(ChronoUnit.SECONDS), by, reason);
 		write((list) -> list.with(revocation));
 	}

@@ -3,7 +3,7 @@ package io.gossip.internal.counters;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -126,20 +126,29 @@ public final class Counters {
 		}
 	}
 
-	/** Returns the counters of all jobs that this node has ever declared. */
+	/** Removes the counters of a job. Any thread may call this method. */
+	public void removeJob(String name) {
+		if (this.jobs.remove(name) != null) {
+			for (Listener listener : this.listeners) {
+				listener.onJobRemoved(name);
+			}
+		}
+	}
+
+	/** Returns the counters of the jobs that this node declares, or has recently. */
 	public Map<String, JobCounts> jobs() {
 		return Collections.unmodifiableMap(this.jobs);
 	}
 
 	public void countJobRun(String name, long latenessNanos) {
-		Objects.requireNonNull(this.jobs.get(name)).runs.incrementAndGet();
+		Optional.ofNullable(this.jobs.get(name)).ifPresent((counts) -> counts.runs.incrementAndGet());
 		for (Listener listener : this.listeners) {
 			listener.onJobRun(name, latenessNanos);
 		}
 	}
 
 	public void countJobFailure(String name) {
-		Objects.requireNonNull(this.jobs.get(name)).failures.incrementAndGet();
+		Optional.ofNullable(this.jobs.get(name)).ifPresent((counts) -> counts.failures.incrementAndGet());
 	}
 
 	/** Adds a listener for good. Any thread may call this method. */
@@ -171,6 +180,9 @@ public final class Counters {
 
 		/** Called on the thread that declares the job. */
 		default void onNewJob(String name) {
+		}
+
+		default void onJobRemoved(String name) {
 		}
 
 		default void onJobRun(String name, long latenessNanos) {

@@ -114,9 +114,10 @@ public final class NodeGauges implements Gauges {
 		}
 		Result result = this.results.get(query);
 		if (result == null) {
-			result = this.results.computeIfAbsent(query, (absent) -> new Result(this.scheduler.nanoTime()));
+			Result added = this.results.computeIfAbsent(query, (absent) -> new Result(this.scheduler.nanoTime()));
 			planRound(0);
-			this.node.withReadings(this::refresh);
+			this.node.withReadings((table, nowNanos) -> refresh(table, nowNanos, query, added));
+			result = added;
 		}
 		result.askedNanos = this.scheduler.nanoTime();
 		if (!result.first.isDone() && !this.scheduler.isNodeThread()) {
@@ -171,10 +172,12 @@ public final class NodeGauges implements Gauges {
 	}
 
 	private void refresh(SharedReadings table, long nowNanos) {
-		this.results.forEach((query, result) -> {
-			result.readings = table.readings(nowNanos, query.service, query.name, query.maxAge.toNanos());
-			result.first.complete(null);
-		});
+		this.results.forEach((query, result) -> refresh(table, nowNanos, query, result));
+	}
+
+	private static void refresh(SharedReadings table, long nowNanos, Query query, Result result) {
+		result.readings = table.readings(nowNanos, query.service, query.name, query.maxAge.toNanos());
+		result.first.complete(null);
 	}
 
 	private record Query(@Nullable String service, String name, Duration maxAge) {

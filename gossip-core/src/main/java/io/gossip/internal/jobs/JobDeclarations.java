@@ -3,6 +3,7 @@ package io.gossip.internal.jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +24,11 @@ public final class JobDeclarations {
 
 	private static final int MAX_JOBS = 500;
 
+	/**
+	 * So many withdrawn jobs keep their meters, because an alert may need their failures.
+	 */
+	private static final int MAX_WITHDRAWN = 100;
+
 	private final Scheduler scheduler;
 
 	private final Callbacks callbacks;
@@ -32,6 +38,8 @@ public final class JobDeclarations {
 	private final Runnable onChange;
 
 	private final Map<String, Declaration> declarations = new ConcurrentSkipListMap<>();
+
+	private final Set<String> withdrawn = new LinkedHashSet<>();
 
 	private volatile boolean isUsed;
 
@@ -65,9 +73,26 @@ public final class JobDeclarations {
 		this.isUsed = true;
 		this.onChange.run();
 		return () -> {
-			this.declarations.remove(name, job);
-			this.onChange.run();
+			if (this.declarations.remove(name, job)) {
+				retire(name);
+				this.onChange.run();
+			}
 		};
+	}
+
+	private void retire(String name) {
+		String oldest = null;
+		synchronized (this.withdrawn) {
+			this.withdrawn.remove(name);
+			this.withdrawn.add(name);
+			if (this.withdrawn.size() > MAX_WITHDRAWN) {
+				oldest = this.withdrawn.iterator().next();
+				this.withdrawn.remove(oldest);
+			}
+		}
+		if (oldest != null && !this.declarations.containsKey(oldest)) {
+			this.counters.removeJob(oldest);
+		}
 	}
 
 	Declaration require(String name) {

@@ -39,6 +39,11 @@ public final class JobMemory {
 	/** The limit for this node's service, and that for all others together. */
 	private static final int MAX_RECORDS = 5000;
 
+	/**
+	 * A newcomer gets all records at once, and must not look for expired ones after each.
+	 */
+	private static final long SWEEP_NANOS = Duration.ofSeconds(1).toNanos();
+
 	private final String ownService;
 
 	private final Predicate<String> isDeclared;
@@ -53,6 +58,8 @@ public final class JobMemory {
 
 	private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
 
+	private long sweptNanos;
+
 	public JobMemory(String ownService, Predicate<String> isDeclared, Scheduler scheduler, Warnings warnings,
 			Storage storage) {
 		this.ownService = ownService;
@@ -60,6 +67,7 @@ public final class JobMemory {
 		this.scheduler = scheduler;
 		this.warnings = warnings;
 		this.storage = storage;
+		this.sweptNanos = scheduler.nanoTime();
 	}
 
 	public @Nullable JobRecord find(String service, String id) {
@@ -110,15 +118,15 @@ public final class JobMemory {
 	 * are due in a thousand years would keep new jobs from ever running.
 	 */
 	private void makeRoom(String service) {
-		this.services.values().forEach((records) -> records.values().removeIf((record) -> !isCurrent(record)));
-		this.services.values().removeIf(Map::isEmpty);
 		boolean isOwn = service.equals(this.ownService);
-		List<Map<String, JobRecord>> sharing = this.services.entrySet()
-			.stream()
-			.filter((entry) -> entry.getKey().equals(this.ownService) == isOwn)
-			.map(Map.Entry::getValue)
-			.toList();
-		if (sharing.stream().mapToInt(Map::size).sum() < MAX_RECORDS) {
+		long nowNanos = this.scheduler.nanoTime();
+		if (nowNanos - this.sweptNanos >= SWEEP_NANOS || isFull(sharingWith(isOwn))) {
+			this.sweptNanos = nowNanos;
+			this.services.values().forEach((records) -> records.values().removeIf((record) -> !isCurrent(record)));
+			this.services.values().removeIf(Map::isEmpty);
+		}
+		List<Map<String, JobRecord>> sharing = sharingWith(isOwn);
+		if (!isFull(sharing)) {
 			return;
 		}
 		sharing.stream()
@@ -131,6 +139,18 @@ public final class JobMemory {
 					+ " different scheduled jobs within " + RETENTION.toDays()
 					+ " days, which is the limit, so the oldest are forgotten. Give jobs names that do not change.");
 		}
+	}
+
+	private List<Map<String, JobRecord>> sharingWith(boolean isOwn) {
+		return this.services.entrySet()
+			.stream()
+			.filter((entry) -> entry.getKey().equals(this.ownService) == isOwn)
+			.map(Map.Entry::getValue)
+			.toList();
+	}
+
+	private static boolean isFull(List<Map<String, JobRecord>> sharing) {
+		return sharing.stream().mapToInt(Map::size).sum() >= MAX_RECORDS;
 	}
 
 	/** Completes when the state directory, if there is one, has all current records. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
 /** The messages that this node has recently published on one topic. */
 final class History {
@@ -18,12 +19,18 @@ final class History {
 
 	private final Deque<Entry> entries = new ArrayDeque<>();
 
+	private final IntConsumer onResize;
+
 	private long next;
 
 	private long bytes;
 
 	/** When the latest message that is no longer kept was published. */
 	private long droppedNanos;
+
+	History(IntConsumer onResize) {
+		this.onResize = onResize;
+	}
 
 	/** Returns the number of the next message. */
 	long next() {
@@ -34,6 +41,7 @@ final class History {
 		Entry entry = new Entry(this.next++, nowNanos, payload);
 		this.entries.add(entry);
 		this.bytes += entry.size();
+		this.onResize.accept(entry.size());
 		trim(nowNanos);
 	}
 
@@ -43,10 +51,19 @@ final class History {
 			if (this.bytes <= MAX_BYTES && nowNanos - oldest.publishedNanos <= MAX_AGE_NANOS) {
 				return;
 			}
-			this.entries.removeFirst();
-			this.bytes -= oldest.size();
-			this.droppedNanos = oldest.publishedNanos;
+			dropOldest();
 		}
+	}
+
+	void dropOldest() {
+		Entry oldest = this.entries.removeFirst();
+		this.bytes -= oldest.size();
+		this.onResize.accept(-oldest.size());
+		this.droppedNanos = oldest.publishedNanos;
+	}
+
+	long bytes() {
+		return this.bytes;
 	}
 
 	/** Returns the first of the wanted messages, and at least one if there is any. */

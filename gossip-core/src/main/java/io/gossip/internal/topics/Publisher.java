@@ -65,6 +65,8 @@ final class Publisher {
 
 	private final Map<String, Feed> feeds = new TreeMap<>();
 
+	private final Histories histories = new Histories();
+
 	/** The members from which a confirmation is due. */
 	private final Map<NodeId, Receiver> unconfirmed = new TreeMap<>();
 
@@ -93,9 +95,9 @@ final class Publisher {
 					"Cannot publish on topic '" + channel.name() + "': the node has left the cluster");
 		}
 		long nowNanos = this.scheduler.nanoTime();
-		Feed feed = this.feeds.computeIfAbsent(channel.name(), (name) -> new Feed(channel));
+		Feed feed = this.feeds.computeIfAbsent(channel.name(), (name) -> new Feed(channel, this.histories.create()));
 		byte[] message = envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payload);
-		feed.history.add(nowNanos, payload);
+		this.histories.add(feed.history, nowNanos, payload);
 		feed.version = ++this.version;
 		feed.publishedNanos = nowNanos;
 		feed.remindedNanos = nowNanos;
@@ -368,7 +370,7 @@ final class Publisher {
 
 		private final TopicChannel channel;
 
-		private final History history = new History();
+		private final History history;
 
 		/** The version of the publisher at the last message. */
 		private long version;
@@ -390,8 +392,9 @@ final class Publisher {
 
 		private long fetchedNanos;
 
-		private Feed(TopicChannel channel) {
+		private Feed(TopicChannel channel, History history) {
 			this.channel = channel;
+			this.history = history;
 		}
 
 		private void onChangeOf(Member member) {

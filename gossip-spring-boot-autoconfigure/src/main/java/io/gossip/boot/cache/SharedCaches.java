@@ -34,7 +34,7 @@ import org.springframework.cache.Cache;
 public final class SharedCaches implements NodeParticipant, DisposableBean {
 
 	/** Each cache takes 13 bytes of the node's metadata, or 26 across services. */
-	private static final int MAX_CACHES = 128;
+	private static final int MAX_CACHES = 256;
 
 	private static final Set<String> LOCAL = Set.of("org.springframework.cache.caffeine.CaffeineCache",
 			"org.springframework.cache.concurrent.ConcurrentMapCache");
@@ -60,9 +60,10 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 		List<String> names = Stream.concat(properties.names().stream(), properties.crossService().stream())
 			.distinct()
 			.toList();
-		if (names.size() > MAX_CACHES || names.stream().anyMatch(String::isBlank)) {
+		if (names.size() + Set.copyOf(properties.crossService()).size() > MAX_CACHES
+				|| names.stream().anyMatch(String::isBlank)) {
 			throw new InvalidSettingException("cache.names", names, "must contain at most " + MAX_CACHES
-					+ " names together with gossip.cache.cross-service, and no empty one");
+					+ " names together with gossip.cache.cross-service, whose names count twice, and no empty one");
 		}
 		names.forEach((name) -> this.channels.put(name, new CacheChannel(node, this.service, name,
 				properties.crossService().contains(name), isClosing, isWarmingUp)));

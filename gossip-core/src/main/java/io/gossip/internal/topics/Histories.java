@@ -1,0 +1,34 @@
+package io.gossip.internal.topics;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** Limits the memory that the histories of all topics of a publisher take together. */
+final class Histories {
+
+	static final int MAX_BYTES = 32 << 20;
+
+	private final List<History> all = new ArrayList<>();
+
+	private long bytes;
+
+	History create() {
+		History history = new History((change) -> this.bytes += change);
+		this.all.add(history);
+		return history;
+	}
+
+	/**
+	 * Adds a message. The longest histories make room, so that a quiet topic keeps its
+	 * own.
+	 */
+	void add(History history, long nowNanos, byte[] payload) {
+		history.add(nowNanos, payload);
+		while (this.bytes > MAX_BYTES) {
+			Collections.max(this.all, Comparator.comparingLong(History::bytes)).dropOldest();
+		}
+	}
+
+}
