@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 5414248cfb72008a", "5, 0e4142130545f8d0", "6, 8a1a7b97a105b432" })
+	@CsvSource({ "4, bed6a5337323632a", "5, 762c818af4191362", "6, 231fa08d6541d002" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

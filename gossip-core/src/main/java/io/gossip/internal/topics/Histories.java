@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.internal.support.CoalescingTask;
+import io.gossip.internal.support.Scheduler;
 
 /** Limits the memory that the histories of all topics of a publisher take together. */
 final class Histories {
@@ -12,7 +16,16 @@ final class Histories {
 
 	private final List<History> all = new ArrayList<>();
 
+	private final Scheduler scheduler;
+
+	private final CoalescingTask expiry;
+
 	private long bytes;
+
+	Histories(Scheduler scheduler) {
+		this.scheduler = scheduler;
+		this.expiry = CoalescingTask.delayed(scheduler, TimeUnit.MINUTES.toNanos(1), this::expire);
+	}
 
 	History create() {
 		History history = new History((change) -> this.bytes += change);
@@ -28,6 +41,15 @@ final class Histories {
 		history.add(nowNanos, payload);
 		while (this.bytes > MAX_BYTES) {
 			Collections.max(this.all, Comparator.comparingLong(History::bytes)).dropOldest();
+		}
+		this.expiry.request();
+	}
+
+	/** Frees the old messages of topics on which nothing more is published. */
+	private void expire() {
+		this.all.forEach((history) -> history.trim(this.scheduler.nanoTime()));
+		if (this.bytes > 0) {
+			this.expiry.request();
 		}
 	}
 

@@ -45,7 +45,7 @@ final class History {
 		trim(nowNanos);
 	}
 
-	private void trim(long nowNanos) {
+	void trim(long nowNanos) {
 		while (!this.entries.isEmpty()) {
 			Entry oldest = this.entries.getFirst();
 			if (this.bytes <= MAX_BYTES && nowNanos - oldest.publishedNanos <= MAX_AGE_NANOS) {

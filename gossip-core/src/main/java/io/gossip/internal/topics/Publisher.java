@@ -65,7 +65,7 @@ final class Publisher {
 
 	private final Map<String, Feed> feeds = new TreeMap<>();
 
-	private final Histories histories = new Histories();
+	private final Histories histories;
 
 	/** The members from which a confirmation is due. */
 	private final Map<NodeId, Receiver> unconfirmed = new TreeMap<>();
@@ -85,6 +85,7 @@ final class Publisher {
 		this.maxCacheDirect = 2 * maxConnections / 5;
 		this.scheduler = scheduler;
 		this.ticks = CoalescingTask.delayed(scheduler, TICK_NANOS, this::tick);
+		this.histories = new Histories(scheduler);
 		this.messenger = messenger;
 		this.startId = messenger.self().startId();
 	}

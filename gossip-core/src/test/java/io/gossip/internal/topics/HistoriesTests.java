@@ -1,15 +1,32 @@
 package io.gossip.internal.topics;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.gossip.internal.support.Scheduler;
+import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class HistoriesTests {
 
-	private final Histories histories = new Histories();
+	private final VirtualTime time = new VirtualTime();
+
+	private final Scheduler scheduler = this.time.newScheduler();
+
+	private final Histories histories = new Histories(this.scheduler);
+
+	@Test
+	void aTopicThatFallsSilentKeepsItsMessagesForFiveMinutesAndThenFreesThem() {
+		History history = this.histories.create();
+		this.histories.add(history, this.scheduler.nanoTime(), new byte[1000]);
+		this.time.run(Duration.ofMinutes(5));
+		assertThat(history.bytes()).isPositive();
+		this.time.run(Duration.ofSeconds(61));
+		assertThat(history.bytes()).isZero();
+	}
 
 	@Test
 	void thirtyBusyTopicsShareTheLimitAndAQuietOneKeepsItsMessages() {
