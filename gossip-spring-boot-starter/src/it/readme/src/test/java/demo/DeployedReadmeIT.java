@@ -71,8 +71,8 @@ class DeployedReadmeIT {
 	private static Instance start(int host, String script, String... arguments) {
 		ChildProcess.Command command = ChildProcess.java("-jar", "target/demo-1.jar")
 			.arguments(arguments)
-			.through("env", "-i")
-			.through("unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", script, "sh");
+			.through("unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", script, "sh")
+			.through("env", "-i", "PATH=" + System.getenv("PATH"));
 		return new Instance(hosts.get(host), hosts.get(host).start(command));
 	}
 
