@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, bed6a5337323632a", "5, 762c818af4191362", "6, 231fa08d6541d002" })
+	@CsvSource({ "4, 0fbb7dec4e84f178", "5, 762c818af4191362", "6, c73912ed1a51157a" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

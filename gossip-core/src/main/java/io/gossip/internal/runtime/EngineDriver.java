@@ -173,13 +173,17 @@ final class EngineDriver implements Inbound, Effects {
 		}
 	}
 
+	boolean isConnected(Member member) {
+		return this.endpoint.isConnected(member.address());
+	}
+
 	/** Sends a direct message to several members in one step, and ignores failures. */
-	void sendLater(List<Member> receivers, byte[] body) {
+	void sendLater(List<Member> receivers, boolean asDatagram, byte[] body) {
 		inputLater((running, nowNanos) -> {
 			for (Member receiver : receivers) {
 				// The result subjects the frame to the transport's limit for messages.
-				this.nextWritten = new CompletableFuture<>();
-				running.send(nowNanos, receiver.id(), body);
+				this.nextWritten = asDatagram ? null : new CompletableFuture<>();
+				running.send(nowNanos, receiver.id(), asDatagram, body);
 			}
 			this.nextWritten = null;
 		});

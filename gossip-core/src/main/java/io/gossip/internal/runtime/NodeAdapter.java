@@ -51,8 +51,13 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 	}
 
 	@Override
-	public void sendToEach(List<Member> receivers, String topic, byte[] payload) {
-		this.node.startedRun().driver.sendLater(receivers, MessageBody.encode(topic, payload));
+	public boolean isConnected(Member member) {
+		return this.node.startedRun().driver.isConnected(member);
+	}
+
+	@Override
+	public void sendToEach(List<Member> receivers, boolean asDatagram, String topic, byte[] payload) {
+		this.node.startedRun().driver.sendLater(receivers, asDatagram, MessageBody.encode(topic, payload));
 	}
 
 	@Override

@@ -63,6 +63,11 @@ public interface Transport {
 		void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
 				@Nullable CompletableFuture<Void> written);
 
+		/** Returns whether a frame would arrive as soon as a datagram. */
+		default boolean isConnected(Address to) {
+			return true;
+		}
+
 		/** Stops using the established connection to an address, if there is one. */
 		default void disconnect(Address to) {
 		}

@@ -26,8 +26,11 @@ public interface Messenger {
 	/** Gossips a small message to all members, unless a limit prevents that. */
 	void broadcast(String topic, byte[] payload);
 
-	/** Sends a message over TCP to each of some members that can take it. */
-	void sendToEach(List<Member> receivers, String topic, byte[] payload);
+	/** Returns whether a message over TCP would arrive as soon as a datagram. */
+	boolean isConnected(Member member);
+
+	/** Sends a message, over TCP or UDP, to each of some members that can take it. */
+	void sendToEach(List<Member> receivers, boolean asDatagram, String topic, byte[] payload);
 
 	/**
 	 * Sends a message over TCP.

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
@@ -47,6 +48,11 @@ final class Publisher {
 
 	private static final long LEAVING_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+	/** Only the first small message in this time may be sent as datagrams. */
+	private static final long DATAGRAMS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private static final long DATAGRAM_SUMMARY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
 	/** After this many unanswered summaries, gossip may still find a way around. */
 	private static final int SUMMARIES_BEFORE_GOSSIP = 2;
 
@@ -76,6 +82,8 @@ final class Publisher {
 
 	private long version;
 
+	private long nextDatagramsNanos;
+
 	private boolean isLeaving;
 
 	private boolean isNoticeDue;
@@ -86,6 +94,7 @@ final class Publisher {
 		this.scheduler = scheduler;
 		this.ticks = CoalescingTask.delayed(scheduler, TICK_NANOS, this::tick);
 		this.histories = new Histories(scheduler);
+		this.nextDatagramsNanos = scheduler.nanoTime();
 		this.messenger = messenger;
 		this.startId = messenger.self().startId();
 	}
@@ -107,7 +116,7 @@ final class Publisher {
 		feed.isGossiped = audience == null;
 		if (audience != null) {
 			audience.forEach((member) -> expectFrom(member, this.version - 1));
-			this.messenger.sendToEach(audience, channel.name(), message);
+			sendDirectly(nowNanos, audience, channel.name(), message);
 		}
 		else if (fitsBroadcast(channel.name(), message)) {
 			this.messenger.broadcast(channel.name(), message);
@@ -116,6 +125,33 @@ final class Publisher {
 			remind(nowNanos, feed);
 		}
 		this.ticks.request();
+	}
+
+	/**
+	 * Opening connections takes longer than a datagram, above all if a packet is lost.
+	 * The summary opens them afterwards, and has a lost datagram fetched.
+	 */
+	private void sendDirectly(long nowNanos, List<Member> audience, String topic, byte[] message) {
+		List<Member> connected = audience;
+		if (nowNanos - this.nextDatagramsNanos >= 0 && fitsBroadcast(topic, message)) {
+			this.nextDatagramsNanos = nowNanos + DATAGRAMS_INTERVAL_NANOS;
+			connected = audience.stream().filter(this.messenger::isConnected).toList();
+			List<Member> others = audience.stream().filter(Predicate.not(this.messenger::isConnected)).toList();
+			if (!others.isEmpty()) {
+				this.messenger.sendToEach(others, /* asDatagram= */ true, topic, message);
+				this.scheduler.schedule(DATAGRAM_SUMMARY_NANOS, () -> followDatagrams(others));
+			}
+		}
+		this.messenger.sendToEach(connected, /* asDatagram= */ false, topic, message);
+	}
+
+	private void followDatagrams(List<Member> receivers) {
+		for (Member member : receivers) {
+			Receiver receiver = this.unconfirmed.get(member.id());
+			if (receiver != null && !this.isLeaving) {
+				sendSummary(member, receiver);
+			}
+		}
 	}
 
 	private static boolean fitsBroadcast(String topic, byte[] message) {

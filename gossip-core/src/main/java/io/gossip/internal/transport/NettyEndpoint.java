@@ -133,6 +133,11 @@ final class NettyEndpoint implements Transport.Endpoint {
 	}
 
 	@Override
+	public boolean isConnected(Address to) {
+		return sockets().datagrams == null || sockets().connections.isOpen(to);
+	}
+
+	@Override
 	public void disconnect(Address to) {
 		sockets().connections.disconnect(to);
 	}

@@ -298,6 +298,11 @@ public final class TcpEndpoint {
 		sweepSoon();
 	}
 
+	boolean isOpen(Address to) {
+		TcpConnection connection = this.connections.get(to);
+		return connection != null && connection.state() == State.OPEN;
+	}
+
 	/**
 	 * Stops sending on the open connection to an address. It stays until the peer has
 	 * read it to its end, because closing it would lose what a paused peer has not.

@@ -84,6 +84,52 @@ class TopicDeliveryTests {
 			.await(new CompletableFuture<>(), Duration.ofMillis(Math.round(1000 * seconds))));
 	}
 
+	/** Returns a node that has no connection to the first one any more. */
+	private int idlePublisher() {
+		start(30, 0);
+		run(60);
+		return IntStream.range(1, 30)
+			.filter((node) -> !this.world.world().connections().isOpen(this.world.node(node), member(0).address()))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	@Test
+	void aFirstMessageNeedsNoConnectionAndArrivesOnce() {
+		topic(idlePublisher()).publish("first");
+		run(0.002);
+		assertThat(this.heard).containsExactly("first");
+		run(5);
+		assertThat(this.heard).containsExactly("first");
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void aFirstMessageWhoseDatagramIsLostIsFetchedAfterAnEarlySummary() {
+		int publisher = idlePublisher();
+		Cut cut = this.world.isolate(this.world.node(0));
+		topic(publisher).publish("first");
+		run(0.01);
+		cut.heal();
+		assertThat(this.heard).isEmpty();
+		run(0.03);
+		assertThat(this.heard).containsExactly("first");
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void theMessagesThatFollowALostDatagramWaitForIt() {
+		int publisher = idlePublisher();
+		Cut cut = this.world.isolate(this.world.node(0));
+		topic(publisher).publish("0");
+		run(0.005);
+		cut.heal();
+		topic(publisher).publish("1");
+		topic(publisher).publish("2");
+		run(0.03);
+		assertThat(this.heard).isEqualTo(numbers(3));
+	}
+
 	/** TCP itself would repeat the message after an outage of less than 13 seconds. */
 	@ParameterizedTest
 	@Sweep(sample = "3, 14", rest = "80, 1.2")

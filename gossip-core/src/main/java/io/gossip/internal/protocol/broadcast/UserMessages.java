@@ -28,6 +28,11 @@ public final class UserMessages {
 	/** More than the byte budgets carry while a broadcast is remembered. */
 	private static final int MAX_HEARD = 1 << 17;
 
+	/**
+	 * As in a broadcast: the topic and the payload, and a byte for the topic's length.
+	 */
+	private static final int MAX_DATAGRAM_BODY_BYTES = WireLimits.MAX_BROADCAST_BYTES + 1;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -82,7 +87,7 @@ public final class UserMessages {
 	 * Sends a direct message to one member.
 	 * @return why the message was dropped, or null if it was sent
 	 */
-	public @Nullable DropReason send(long target, byte[] body) {
+	public @Nullable DropReason send(long target, boolean asDatagram, byte[] body) {
 		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
@@ -93,10 +98,10 @@ public final class UserMessages {
 		if (this.table.silent().isSilent(slot)) {
 			return dropped(DropReason.SILENT_ADDRESS);
 		}
-		if (!this.outbox.beginFrame(target).direct(body)) {
+		if (!(asDatagram ? this.outbox.begin(target) : this.outbox.beginFrame(target)).direct(body)) {
 			return dropped(DropReason.OVERSIZE);
 		}
-		this.outbox.sendFrame(this.table.member(slot).address(), TrafficClass.RUMOR);
+		this.outbox.send(this.table.member(slot).address(), TrafficClass.RUMOR, !asDatagram);
 		if (!MessageBody.isReserved(body)) {
 			this.node.count(Counter.MESSAGES_SENT);
 		}
@@ -148,22 +153,31 @@ public final class UserMessages {
 	}
 
 	/**
-	 * Delivers a direct message to the application. The sender must be a known member,
-	 * and the message must have arrived over a connection.
+	 * Delivers a direct message to the application. The sender must be a known member.
+	 * The source of a datagram is easily forged, so that one counts as a broadcast.
 	 */
-	public void onDirect(PacketHeader header, boolean isFrame, WireReader body) {
+	public void onDirect(long nowNanos, PacketHeader header, boolean isFrame, WireReader body) {
 		if (!this.node.lifecycle().isActive()) {
 			return;
 		}
 		int slot = this.table.slotOf(header.sender());
-		if (slot == MembershipTable.NO_SLOT) {
+		if (slot == MembershipTable.NO_SLOT || (!isFrame && header.startId() != this.table.startId(slot))) {
 			this.node.drop(DropReason.UNKNOWN_MEMBER);
+			return;
 		}
-		else if (!isFrame) {
+		byte[] bytes = body.readRest();
+		if (isFrame) {
+			deliver(this.table.member(slot), bytes, GossipMessage.Kind.DIRECT);
+		}
+		else if (slot == MembershipTable.SELF || MessageBody.isReserved(bytes)
+				|| bytes.length > MAX_DATAGRAM_BODY_BYTES) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 		}
+		else if (this.origins.tryAcquire(nowNanos, header.sender())) {
+			deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
+		}
 		else {
-			deliver(this.table.member(slot), body.readRest(), GossipMessage.Kind.DIRECT);
+			this.node.drop(DropReason.RATE_LIMIT);
 		}
 	}
 

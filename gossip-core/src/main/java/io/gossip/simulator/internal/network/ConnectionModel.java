@@ -91,6 +91,14 @@ public final class ConnectionModel {
 		return this.connections.size();
 	}
 
+	/** Returns whether a node has an established connection to an address. */
+	public boolean isOpen(NetworkNode client, Address to) {
+		int host = this.hosts.host(to);
+		return client.connections()
+			.stream()
+			.anyMatch((each) -> each.serverHost == host && !each.isRetired && each.phase == Connection.Phase.OPEN);
+	}
+
 	/** Sends a frame, and returns its connection, or null if there can be none. */
 	public @Nullable Connection send(long nowNanos, NetworkNode from, Address to, byte[] buffer, int offset,
 			int length) {

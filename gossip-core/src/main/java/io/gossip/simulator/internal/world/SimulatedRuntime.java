@@ -233,6 +233,11 @@ final class SimulatedRuntime implements Scheduler, Transport {
 		}
 
 		@Override
+		public boolean isConnected(Address to) {
+			return SimulatedRuntime.this.world.connections().isOpen(SimulatedRuntime.this.node, to);
+		}
+
+		@Override
 		public Future<?> close() {
 			SimulatedRuntime.this.host = null;
 			if (SimulatedRuntime.this.node.epoch() == this.epoch) {

@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.gossip.NodeId;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.DropReason;
@@ -225,7 +226,7 @@ class UserMessagesTests {
 	}
 
 	@Test
-	void aDirectMessageReachesOnlyItsReceiverAndOnlyOverAConnection() {
+	void aDirectMessageReachesOnlyItsReceiverAndOnlyFromAMember() {
 		List<Node> cluster = this.harness.cluster(3, (config) -> config);
 		Node receiver = cluster.get(1);
 		assertThat(cluster.get(0).engine.send(this.harness.now, receiver.id(), body("big", 20_000))).isNull();
@@ -241,10 +242,28 @@ class UserMessagesTests {
 		TestPeer peer = this.harness.peer("peer");
 		peer.tellByConnection(receiver, (packet) -> packet.direct(body("stranger", 1)));
 		assertThat(receiver.drops(DropReason.UNKNOWN_MEMBER)).isOne();
+	}
+
+	@Test
+	void aDirectMessageInADatagramIsTrustedOnlyAsFarAsABroadcast() {
+		Node receiver = this.harness.cluster(1, (config) -> config).get(0);
+		TestPeer peer = this.harness.peer("peer");
+		peer.tell(receiver, (packet) -> packet.direct(body("stranger", 1)));
 		peer.introduce(receiver);
-		peer.tell(receiver, (packet) -> packet.direct(body("datagram", 1)));
-		assertThat(receiver.messages).hasSize(1);
-		assertThat(receiver.drops(DropReason.IMPLAUSIBLE)).isOne();
+		peer.tell(receiver, (packet) -> packet.direct(MessageBody.encodeReserved("topics", new byte[1])));
+		peer.tell(receiver, (packet) -> packet.direct(body("t", WireLimits.MAX_BROADCAST_BYTES)));
+		peer.startId++;
+		peer.tell(receiver, (packet) -> packet.direct(body("another start", 1)));
+		peer.startId--;
+		assertThat(receiver.messages).isEmpty();
+		assertThat(receiver.drops(DropReason.IMPLAUSIBLE)).isEqualTo(2);
+		int burst = 10 * GossipConfig.defaults().get(AdvancedSettings.MAX_BROADCASTS_PER_SECOND);
+		for (int i = 0; i < 2 * burst; i++) {
+			peer.tell(receiver, (packet) -> packet.direct(body("t", WireLimits.MAX_BROADCAST_BYTES - 1)));
+		}
+		assertThat(receiver.messages).hasSizeBetween(burst, 2 * burst - 1)
+			.allMatch((message) -> message.kind() == GossipMessage.Kind.BROADCAST);
+		assertThat(receiver.drops(DropReason.RATE_LIMIT)).isPositive();
 	}
 
 	private long broadcasts(Node node) {
