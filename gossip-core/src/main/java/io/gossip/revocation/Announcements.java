@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
+import io.gossip.NodePhase;
 import io.gossip.Subscription;
+import io.gossip.node.GossipNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +24,12 @@ final class Announcements {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(Revocations.class);
 
+	/** Characters that a name seldom has, but a line that is written wrongly does. */
+	private static final Pattern PUNCTUATION = Pattern.compile("[\\s\\h,;#\\\\\"']|^--");
+
 	private final String self;
+
+	private final GossipNode node;
 
 	private final List<Consumer<? super RevocationEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -31,8 +39,9 @@ final class Announcements {
 
 	private boolean isConfirmed = true;
 
-	Announcements(String self, BiConsumer<Object, Throwable> onFailure) {
+	Announcements(String self, GossipNode node, BiConsumer<Object, Throwable> onFailure) {
 		this.self = self;
+		this.node = node;
 		this.onFailure = onFailure;
 	}
 
@@ -52,8 +61,8 @@ final class Announcements {
 		List<RevocationEvent> events = new ArrayList<>();
 		decisions.revocations().forEach((node, revocation) -> {
 			if (!this.announced.isRevoked(node)) {
-				LOGGER.warn("{} is revoked{}{}", node, revocation.by().isEmpty() ? "" : " by " + revocation.by(),
-						revocation.reason().isEmpty() ? "" : ": " + revocation.reason());
+				LOGGER.warn("{} is revoked{}{}{}", node, revocation.by().isEmpty() ? "" : " by " + revocation.by(),
+						revocation.reason().isEmpty() ? "" : ": " + revocation.reason(), doubtAbout(node));
 				events.add(new RevocationEvent.Revoked(revocation, node.equals(this.self)));
 			}
 		});
@@ -69,6 +78,17 @@ final class Announcements {
 		this.announced = decisions;
 		this.isConfirmed = confirmed;
 		events.forEach(this::tell);
+	}
+
+	/** Before its join, a node knows no members, and can only judge the spelling. */
+	private String doubtAbout(String name) {
+		boolean isUnknown = !name.equals(this.self)
+				&& (this.node.phase() == NodePhase.JOINED || PUNCTUATION.matcher(name).find())
+				&& this.node.cluster().view().all().stream().noneMatch((each) -> each.member().name().equals(name));
+		return !isUnknown ? ""
+				: ". But no member that this node knows has the name '" + name
+						+ "'. The list has one line for each instance, and no comments: the name in its exact letter"
+						+ " case, optionally followed by a time, a person and a reason, all separated by tabs.";
 	}
 
 	private void tell(RevocationEvent event) {

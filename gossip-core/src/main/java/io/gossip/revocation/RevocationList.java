@@ -104,10 +104,9 @@ public final class RevocationList {
 			return new Revocation(fields[0].strip(), instant(field(fields, 1)), field(fields, 2), field(fields, 3));
 		}
 		catch (DateTimeException | IllegalArgumentException ex) {
-			throw new GossipException(
-					"The list of revocations has the line '" + line + "', which must be the name of a"
-							+ " node, a time such as 2026-01-31T12:00:00Z, a person and a reason, separated by tabs",
-					ex);
+			throw new GossipException("The list of revocations has the line '" + line + "', which must be the name of a"
+					+ " node, a time with an offset such as 2026-01-31T12:00:00Z, a person and a reason,"
+					+ " separated by tabs", ex);
 		}
 	}
 
@@ -115,8 +114,9 @@ public final class RevocationList {
 		return (index < fields.length) ? fields[index].strip() : "";
 	}
 
+	/** PostgreSQL prints a space instead of the T, and an offset without minutes. */
 	private static @Nullable Instant instant(String text) {
-		return text.isEmpty() ? null : Instant.parse(text);
+		return text.isEmpty() ? null : Instant.parse(text.replaceFirst(" ", "T").replaceFirst("[+-]\\d\\d$", "$0:00"));
 	}
 
 	/** Returns whether a node is revoked. */

@@ -173,7 +173,7 @@ public final class Revocations implements AutoCloseable {
 		this.reader = this.services.newTaskQueue();
 		this.expiry = this.services.newTaskQueue();
 		this.announcer = this.services.newTaskQueue();
-		this.announcements = new Announcements(this.self, this.services::reportFailure);
+		this.announcements = new Announcements(this.self, node, this.services::reportFailure);
 	}
 
 	/**

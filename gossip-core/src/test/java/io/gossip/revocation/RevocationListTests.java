@@ -32,6 +32,12 @@ class RevocationListTests {
 	@TempDir
 	private Path folder;
 
+	@ParameterizedTest
+	@ValueSource(strings = { "2026-01-31 12:00:00+00", "2026-01-31 17:30:00+05:30", "2026-01-31 04:00:00.000-08" })
+	void aTimeIsReadAsPostgresPrintsIt(String time) {
+		assertThat(RevocationList.parse(1, "orders-3\t" + time).text()).isEqualTo("orders-3\t2026-01-31T12:00:00Z\n");
+	}
+
 	@Test
 	void theTextHasALineForEachNodeAndCanBeParsed() {
 		assertThat(SOME.text()).isEqualTo("node 1\t2026-01-31T12:00:00Z\tAnn\tkey leaked yesterday\nnode-2\n");

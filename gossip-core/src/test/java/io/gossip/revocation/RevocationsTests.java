@@ -26,10 +26,13 @@ import io.gossip.config.WhenUnconfirmed;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
+import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Undeclared;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.TestNodes.warningsOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,6 +86,31 @@ class RevocationsTests {
 
 	private static RevocationList listWith(String node) {
 		return RevocationList.NONE.with(new Revocation(node, null, "", ""));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "node-1 2026-01-31T12:00:00Z Ann", "node-1\\n", "node-0, node-1", "# leaked", "Node-1" })
+	void theLogSaysIfNoMemberHasARevokedName(String line) throws IOException {
+		first(SERVING);
+		try (CapturedLog log = new CapturedLog()) {
+			this.store.replace(RevocationList.NONE, RevocationList.parse(1, line + "\nnode-1"));
+			pass(11);
+			assertThat(log.linesWith(" is revoked")).hasSize(2);
+			assertThat(log.linesWith("no member")).singleElement()
+				.asString()
+				.contains("'" + line + "'", "tabs", "letter case");
+		}
+	}
+
+	@Test
+	void aNodeThatHasNotJoinedDoubtsOnlyANameThatLooksLikeSeveral() throws IOException {
+		this.store.replace(RevocationList.NONE, RevocationList.parse(1, "node-1\nnode-2, node-3"));
+		this.world = Simulation.builder().nodes(2).build();
+		try (CapturedLog log = new CapturedLog()) {
+			started(0);
+			pass(1);
+			assertThat(log.linesWith("no member")).singleElement().asString().contains("'node-2, node-3'");
+		}
 	}
 
 	@Test

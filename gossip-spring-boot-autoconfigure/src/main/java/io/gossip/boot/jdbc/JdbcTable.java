@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 
@@ -45,6 +46,12 @@ public final class JdbcTable {
 	 * The SQL states for a missing table in PostgreSQL, in MySQL and MariaDB, and in H2.
 	 */
 	private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
+
+	/** The SQL states for a serialization failure, and for a deadlock in PostgreSQL. */
+	private static final Set<String> CONFLICT = Set.of("40001", "40P01");
+
+	/** The SQL states for a missing privilege and for a read-only transaction. */
+	private static final Set<String> DENIED = Set.of("42501", "25006");
 
 	/** An SQL state that begins with these digits reports a violated constraint. */
 	private static final String CONSTRAINT = "23";
@@ -83,6 +90,34 @@ public final class JdbcTable {
 	/** Returns whether an insert has violated a constraint, such as the primary key. */
 	public static boolean isDuplicate(SQLException failure) {
 		return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT);
+	}
+
+	/**
+	 * Returns whether a statement was undone because of another session, as under
+	 * {@code REPEATABLE READ}, and can be repeated.
+	 */
+	public static boolean isConflict(SQLException failure) {
+		return CONFLICT.contains(String.valueOf(failure.getSQLState())) || isMySqlError(failure, 1020);
+	}
+
+	/** Returns whether the user or the server may only read. */
+	public static boolean isDenied(SQLException failure) {
+		return DENIED.contains(String.valueOf(failure.getSQLState())) || isMySqlError(failure, 1142, 1143, 1290);
+	}
+
+	/**
+	 * Returns whether the server has certainly not executed a statement, because of its
+	 * data, a constraint, a trigger or its syntax.
+	 */
+	public static boolean isRefusal(SQLException failure) {
+		return String.valueOf(failure.getSQLState()).matches("(0A|22|23|42|44|45|P0)...")
+				|| isMySqlError(failure, 1366);
+	}
+
+	/** MySQL and MariaDB have only general SQL states for these errors. */
+	private static boolean isMySqlError(SQLException failure, int... codes) {
+		return String.valueOf(failure.getSQLState()).matches("HY000|42000")
+				&& Arrays.stream(codes).anyMatch((code) -> code == failure.getErrorCode());
 	}
 
 	/** Prepares a statement with a timeout. A {@link Work} must use no other. */

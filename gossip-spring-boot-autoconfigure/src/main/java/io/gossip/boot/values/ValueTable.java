@@ -62,15 +62,17 @@ final class ValueTable implements ValueStore {
 
 	@Override
 	public void update(Function<List<byte[]>, Merged> merge) throws IOException {
-		try {
-			for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+			try {
 				if (this.table.use(this.initializeSchema, (connection) -> tryUpdate(connection, merge))) {
 					return;
 				}
 			}
-		}
-		catch (SQLException ex) {
-			throw describe(ex);
+			catch (SQLException ex) {
+				if (!JdbcTable.isConflict(ex)) {
+					throw describe(ex);
+				}
+			}
 		}
 		throw new IOException("other instances keep changing the same rows");
 	}

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -35,9 +34,6 @@ public final class JdbcRevocationStore implements RevocationStore {
 
 	private static final String UPDATE = "UPDATE gossip_revocations SET version = ?, decisions = ?"
 			+ " WHERE cluster_name = ? AND version = ?";
-
-	/** The SQL states for a missing privilege and for a read-only transaction. */
-	private static final Set<String> DENIED = Set.of("42501", "25006");
 
 	private final JdbcTable table;
 
@@ -77,9 +73,20 @@ public final class JdbcRevocationStore implements RevocationStore {
 			return write(expected, next);
 		}
 		catch (SQLException ex) {
-			if (DENIED.contains(String.valueOf(ex.getSQLState()))) {
+			if (JdbcTable.isConflict(ex)) {
+				return false;
+			}
+			if (JdbcTable.isDenied(ex)) {
 				throw new GossipException("Nothing was changed, because this instance may only read gossip_revocations."
 						+ " Change the list with a database user who may write", ex);
+			}
+			if (JdbcTable.isRefusal(ex)) {
+				throw new GossipException(
+						"Nothing was changed, because the database has refused the list"
+								+ (String.valueOf(ex.getSQLState()).startsWith("22")
+										? ". The column decisions must be TEXT in UTF-8" : "")
+								+ ": " + ex.getMessage(),
+						ex);
 			}
 			throw ex;
 		}

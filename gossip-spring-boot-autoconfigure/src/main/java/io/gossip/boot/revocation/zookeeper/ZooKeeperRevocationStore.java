@@ -88,6 +88,11 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 		sync();
 		Stat stat = this.client.checkExists().usingWatcher(this.watcher).forPath(this.path);
 		if (stat == null) {
+			if (this.client.checkExists().forPath("/") == null) {
+				throw new GossipException("The chroot in the connect string '"
+						+ this.client.getZookeeperClient().getCurrentConnectionString()
+						+ "' does not exist in ZooKeeper. Correct it, or create that znode");
+			}
 			return RevocationList.NONE;
 		}
 		byte[] text = this.client.getData().storingStatIn(stat).forPath(this.path);
