@@ -1,7 +1,8 @@
 package io.gossip.simulator.cli;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -26,12 +27,13 @@ final class SettingsFile {
 	 */
 	static List<Map.Entry<String, String>> read(String file) {
 		Properties properties = new Properties();
-		try (Reader reader = Files.newBufferedReader(Path.of(file))) {
-			properties.load(reader);
+		try {
+			String text = new String(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8);
+			properties.load(new StringReader(text.replace("\uFEFF", "")));
 		}
 		catch (IOException | InvalidPathException ex) {
 			throw new IllegalArgumentException(
-					"option --config is '" + file + "': there is no such file, or it cannot " + "be read as text", ex);
+					"option --config is '" + file + "': there is no such file, or it cannot be read", ex);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("file " + file + " is no properties file: " + ex.getMessage(), ex);

@@ -107,8 +107,7 @@ final class SettingsParser {
 	}
 
 	/**
-	 * Parses a duration as Spring does: {@code 2s}, {@code PT2S}, or a number of
-	 * milliseconds.
+	 * Parses a duration as the starter does: {@code 2s} or {@code PT2S}.
 	 */
 	private static Duration duration(String text) {
 		if (text.startsWith("P")) {
@@ -119,7 +118,11 @@ final class SettingsParser {
 				throw new IllegalArgumentException("'" + text + "' is not a duration", ex);
 			}
 		}
-		return Durations.parse(text.matches("[0-9]+") ? text + "ms" : text);
+		if (text.matches("0*[1-9][0-9]*")) {
+			throw new IllegalArgumentException(
+					"'" + text + "' must have a unit, such as " + text + "s or " + text + "ms");
+		}
+		return text.matches("0+") ? Duration.ZERO : Durations.parse(text);
 	}
 
 	/**

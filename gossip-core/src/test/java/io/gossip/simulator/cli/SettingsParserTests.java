@@ -1,8 +1,13 @@
 package io.gossip.simulator.cli;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
@@ -10,6 +15,7 @@ import io.gossip.config.Setting;
 import io.gossip.config.Settings;
 import io.gossip.simulator.cli.report.Durations;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +32,25 @@ class SettingsParserTests {
 			.stream()
 			.filter((setting) -> OF_THE_WORLD.stream().noneMatch(setting.name()::startsWith))
 			.toList();
+	}
+
+	@Test
+	void aDurationWithoutAUnitIsRefusedUnlessItIsZero() {
+		GossipConfig.Builder builder = GossipConfig.builder();
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> SettingsParser.apply(builder, "failure-detection.tolerated-pause", "5"))
+			.withMessageContaining("must have a unit, such as 5s");
+		SettingsParser.apply(builder, "failure-detection.tolerated-pause", "0");
+		assertThat(builder.build().get(Settings.TOLERATED_PAUSE)).isZero();
+	}
+
+	@Test
+	void aFileWithAByteOrderMarkOrALatin1CommentIsRead(@TempDir Path folder) throws IOException {
+		Path marked = Files.writeString(folder.resolve("a"), "\uFEFFleave.timeout=3s");
+		Path latin = Files.writeString(folder.resolve("b"), "# f\u00fcr Tests\nleave.timeout=3s",
+				StandardCharsets.ISO_8859_1);
+		assertThat(List.of(marked, latin)).map((file) -> SettingsFile.read(file.toString()))
+			.containsOnly(List.of(Map.entry("leave.timeout", "3s")));
 	}
 
 	@Test
@@ -68,7 +93,7 @@ class SettingsParserTests {
 	void valuesAreWrittenAsInApplicationYml() {
 		GossipConfig.Builder builder = GossipConfig.builder();
 		SettingsParser.apply(builder, "leave.timeout", "PT7S");
-		SettingsParser.apply(builder, "advanced.healing.interval", "2500");
+		SettingsParser.apply(builder, "advanced.healing.interval", "2500ms");
 		SettingsParser.apply(builder, "advanced.limits.max-metadata-size", "2KB");
 		SettingsParser.apply(builder, "advanced.transport.max-frame-size", "65536B");
 		GossipConfig config = builder.build();
