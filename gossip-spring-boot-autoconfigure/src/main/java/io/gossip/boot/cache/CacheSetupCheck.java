@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.gossip.config.InvalidSettingException;
 import jakarta.persistence.EntityManagerFactory;
@@ -82,14 +83,38 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 			}
 		}
 		Set<String> changed = new TreeSet<>();
+		Set<String> used = new HashSet<>();
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			Class<?> type = userClassOf(name);
 			for (Method method : methodsOf(type)) {
 				checkJCache(method, type, changed);
-				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed));
+				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed, used));
 			}
 		}
+		checkSpelling(changed, used);
 		reportCaches(changed);
+	}
+
+	/** A manager creates any cache on demand, so a misspelled name would go unnoticed. */
+	private void checkSpelling(Set<String> changed, Set<String> used) {
+		for (CacheChannel channel : this.caches.channels()) {
+			String listed = channel.name();
+			if (used.contains(listed) || changed.contains(listed)) {
+				continue;
+			}
+			String unquoted = listed.replaceAll("[\"'\\p{Pi}\\p{Pf}\\p{Cf}]", "").strip();
+			List<String> readings = Stream.concat(Stream.of(unquoted), Stream.of(unquoted.split("[\\s\\h;,]+")))
+				.toList();
+			for (String meant : changed) {
+				if (!meant.isEmpty() && this.caches.find(meant) == null
+						&& readings.stream().anyMatch(meant::equalsIgnoreCase)) {
+					throw new InvalidSettingException("cache.names", "'" + listed + "'",
+							"is used by no annotation, while the cache '" + meant
+									+ "' is changed but not shared. Write the names in their exact letter case,"
+									+ " without quotes, and separated by commas");
+				}
+			}
+		}
 	}
 
 	/** An unlisted cache is no reason for a warning, because it may be on a server. */
@@ -191,10 +216,12 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 	}
 
-	private void checkAnnotations(CacheAspectSupport aspect, Method method, Class<?> type, Set<String> changed) {
+	private void checkAnnotations(CacheAspectSupport aspect, Method method, Class<?> type, Set<String> changed,
+			Set<String> used) {
 		CacheOperationSource source = aspect.getCacheOperationSource();
 		Collection<CacheOperation> operations = (source != null) ? source.getCacheOperations(method, type) : null;
 		for (CacheOperation operation : Objects.requireNonNullElse(operations, List.<CacheOperation>of())) {
+			used.addAll(operation.getCacheNames());
 			if (operation instanceof CacheEvictOperation || operation instanceof CachePutOperation) {
 				changed.addAll(operation.getCacheNames());
 			}

@@ -82,6 +82,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Which cache managers are shared, and which set-ups are refused. */
 class CacheManagersTests {
@@ -235,6 +236,25 @@ class CacheManagersTests {
 		assertThat(this.two.getBean(SharedCaches.class).describe(TestNode.cluster(this.two).view()).unshared())
 			.isEqualTo(Stream.of("carts", "orders", "users").filter((name) -> !names.contains(name)).toList());
 		assertThat(warnings()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Users", "\"prices,users\"", "'users'", "prices users", "prices;users" })
+	void aListedNameThatMisspellsAChangedCacheFailsTheStart(String names) {
+		assertThatExceptionOfType(Exception.class)
+			.isThrownBy(() -> TestNode.application(ManyCaches.class)
+				.sources(Sharing.class)
+				.web(WebApplicationType.NONE)
+				.run("--gossip.cache.names=" + names, "--gossip.enabled=false")
+				.close())
+			.withStackTraceContaining("is changed but not shared");
+	}
+
+	@Test
+	void anUnusedNameIsNoMistakeIfTheSimilarCacheIsSharedToo() {
+		this.two = this.applications.start(TestNode.application(ManyCaches.class).sources(Sharing.class),
+				"--gossip.cache.names=users,Users,Countries");
+		assertThat(this.two.getBean(SharedCaches.class).channels()).hasSize(3);
 	}
 
 	@Test
