@@ -1,15 +1,22 @@
 package io.gossip.boot;
 
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +24,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.pem.PemContent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -63,6 +71,35 @@ class CertificateIT {
 	private static void assertThatTheStartFails(CapturedOutput output, String[] arguments, String... expected) {
 		assertThatException().isThrownBy(() -> TestNode.run(WithBundles.class, arguments).close());
 		assertThat(output).contains("APPLICATION FAILED TO START").contains(expected);
+	}
+
+	@Test
+	void theAliasChoosesAKeyOfTheStoreInBothDirections(@TempDir Path folder) throws Exception {
+		KeyStore store = KeyStore.getInstance("PKCS12");
+		store.load(null, null);
+		for (String name : List.of("one", "two", "three")) {
+			TestAuthority.Pem pem = this.authority.issuePem(name, Duration.ofDays(1), Duration.ofDays(90));
+			store.setKeyEntry(name, PemContent.of(pem.privateKey()).getPrivateKey(), "secret".toCharArray(),
+					PemContent.of(pem.certificate()).getCertificates().toArray(Certificate[]::new));
+			store.setCertificateEntry("ca", PemContent.of(pem.authority()).getCertificates().get(0));
+		}
+		Path file = folder.resolve("keys.p12");
+		try (OutputStream out = Files.newOutputStream(file)) {
+			store.store(out, "secret".toCharArray());
+		}
+		String jks = "--spring.ssl.bundle.jks.gossip.";
+		Function<String, String[]> node = (name) -> new String[] { "--gossip.security.ssl.bundle=gossip",
+				"--gossip.node.name=" + name, jks + "key.alias=" + name, jks + "keystore.location=" + file.toUri(),
+				jks + "keystore.password=secret", jks + "truststore.location=" + file.toUri(),
+				jks + "truststore.password=secret" };
+		try (ConfigurableApplicationContext one = TestNode.run(WithBundles.class, node.apply("one"));
+				ConfigurableApplicationContext two = TestNode.run(WithBundles.class,
+						with(node.apply("two"), TestNode.seed(one)));
+				ConfigurableApplicationContext three = TestNode.run(WithBundles.class,
+						with(node.apply("three"), TestNode.seed(one)))) {
+			TestNode.awaitAlive(two, 3);
+			TestNode.awaitAlive(three, 3);
+		}
 	}
 
 	@Test

@@ -59,7 +59,7 @@ final class SslBundleContext implements Supplier<SSLContext> {
 								+ " that the JVM trusts could admit a member");
 			};
 		}
-		SSLContext context = bundle.createSslContext();
+		SSLContext context = AliasKeyManager.contextOf(bundle);
 		String[] ciphers = bundle.getOptions().getCiphers();
 		return (ciphers != null && ciphers.length > 0) ? restricted(context, List.of(ciphers)) : () -> context;
 	}
