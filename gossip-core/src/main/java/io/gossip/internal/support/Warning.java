@@ -60,6 +60,9 @@ public enum Warning {
 	/** Several running members advertise one address. */
 	SHARED_ADDRESS(Duration.ofMinutes(1)),
 
+	/** The zone of a member differs from that of this node only in letter case. */
+	ZONE_SPELLING(null),
+
 	/** The process cannot open sockets. */
 	NO_FILE_DESCRIPTOR(Duration.ofMinutes(1)),
 
