@@ -6,7 +6,8 @@ def documents = [readme]
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
 // Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate, Redis, the
-// claim of a job or the exclusion of Actuator. SQL is used only where a comment asks for it.
+// claim of a job or the exclusion of Actuator. SQL is used only where a comment asks for it. A project lists in `borrowed`
+// the words of blocks that it shares with another.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
 		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance"]
 def projectOf = { document, text ->
@@ -16,7 +17,7 @@ def projectOf = { document, text ->
 }
 def blocks = documents.collectMany { document ->
 	(document.text =~ /(?s)```(java|xml|yaml|sql)\n(.*?)```/).collect { [language: it[1], text: it[2]] }
-		.findAll { projectOf(document, it.text) == basedir.name }
+		.findAll { projectOf(document, it.text) == basedir.name || binding.variables.borrowed?.any(it.text.&contains) }
 } as Set
 def used = [] as Set
 

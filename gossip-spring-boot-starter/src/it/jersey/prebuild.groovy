@@ -2,4 +2,5 @@ def source = new File(root, "gossip-spring-boot-starter/src/it/recipes/src/test/
 def copy = new File(basedir, "src/test/java/support/${source.name}")
 copy.parentFile.mkdirs()
 copy.bytes = source.bytes
-return true
+borrowed = ["SecurityFilterChain security"]
+evaluate(new File(root, "gossip-spring-boot-starter/src/it/code-blocks.groovy"))

@@ -121,13 +121,13 @@ class OperationsTests {
 				.contentType(type)
 				.body("{}")
 				.exchange((request, response) -> response.getStatusCode().value());
-			assertThat(status.apply(MediaType.TEXT_PLAIN)).isEqualTo(415);
-			assertThat(status.apply(MediaType.APPLICATION_FORM_URLENCODED)).isEqualTo(415);
+			assertThat(status.apply(MediaType.TEXT_PLAIN)).isEqualTo(401);
+			assertThat(status.apply(MediaType.APPLICATION_FORM_URLENCODED)).isEqualTo(401);
 			int withoutBody = actuator(context).post()
 				.uri("/gossip?action=leave")
 				.headers((headers) -> headers.setBasicAuth("user", "secret"))
 				.exchange((request, response) -> response.getStatusCode().value());
-			assertThat(withoutBody).isEqualTo(415);
+			assertThat(withoutBody).isEqualTo(401);
 			assertThat(status.apply(MediaType.APPLICATION_JSON)).isBetween(200, 204);
 			assertThat(output).containsOnlyOnce("The user 'user' has asked this node to leave");
 		}

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import support.Instances;
 
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpHeaders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,6 +81,28 @@ class JerseyTests {
 		assertThat(HTTP.send(post, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(204);
 		assertThat(Instances.cluster(shop).values().get("eu/sms")).contains("off");
 		assertThat(get(value, "*/*").body()).isEqualTo("off");
+	}
+
+	@Test
+	void theGuidesFilterChainTakesNoPostThatAnotherSiteCouldSend() throws Exception {
+		ConfigurableApplicationContext shop = this.instances.join("shop", "--gossip.values.store=memory",
+				"--management.endpoint.gossipvalues.access=unrestricted", "--spring.profiles.active=documented-security",
+				"--spring.security.user.password=secret", "--spring.security.user.roles=CLUSTER_OPERATOR");
+		String value = "http://" + Instances.address(shop) + "/api/actuator/gossipvalues/a";
+		assertThat(status(asOperator(value + "?value=1").POST(HttpRequest.BodyPublishers.noBody()))).isIn(401, 403);
+		assertThat(Instances.cluster(shop).values().get("a")).isEmpty();
+		assertThat(status(asOperator(value).header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"value\": \"1\"}")))).isEqualTo(204);
+		assertThat(status(asOperator(value).DELETE())).isEqualTo(204);
+	}
+
+	private static HttpRequest.Builder asOperator(String uri) {
+		return HttpRequest.newBuilder(URI.create(uri))
+			.header("Authorization", "Basic " + HttpHeaders.encodeBasicAuth("user", "secret", null));
+	}
+
+	private static int status(HttpRequest.Builder request) throws Exception {
+		return HTTP.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
 	}
 
 	private static String type(HttpResponse<String> response) {

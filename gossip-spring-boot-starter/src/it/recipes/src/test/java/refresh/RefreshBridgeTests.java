@@ -197,7 +197,10 @@ class RefreshBridgeTests {
 
 	private static int post(ConfigurableApplicationContext instance, String path) throws Exception {
 		URI uri = URI.create("http://" + Instances.address(instance) + "/actuator/" + path);
-		HttpRequest request = HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.noBody()).build();
+		HttpRequest request = HttpRequest.newBuilder(uri)
+			.header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.noBody())
+			.build();
 		return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
 	}
 
