@@ -158,7 +158,7 @@ final class GossipConfigRules {
 		}
 		catch (IllegalArgumentException ex) {
 			// Do not keep the cause, because its message contains a part of the key.
-			throw new InvalidSettingException(setting, "not in Base64", KEY_RULE);
+			throw unreadableKey(setting, key.strip());
 		}
 		if (bytes.length != ClusterKey.SECRET_BYTES) {
 			throw new InvalidSettingException(setting, bytes.length + " bytes long", KEY_RULE);
@@ -173,6 +173,22 @@ final class GossipConfigRules {
 			throw new InvalidSettingException(setting, "an example with only " + different + " different byte values",
 					KEY_RULE);
 		}
+	}
+
+	private static InvalidSettingException unreadableKey(String setting, String key) {
+		if (key.matches("(?s)[\"'].*[\"']")) {
+			return new InvalidSettingException(setting, "in quotes",
+					"must have none. Remove them, because an env file passes them on");
+		}
+		if (key.contains("\uFEFF") || key.contains("\0")) {
+			return new InvalidSettingException(setting, "a text with a byte order mark or in UTF-16",
+					"must be plain ASCII. Save its file in UTF-8 without that mark");
+		}
+		if (key.matches("[\\w-]{43}=?")) {
+			return new InvalidSettingException(setting, "in URL-safe Base64",
+					"must be in standard Base64. Replace each - with +, and each _ with /");
+		}
+		return new InvalidSettingException(setting, "not in Base64", KEY_RULE);
 	}
 
 	private static InvalidSettingException invalid(GossipConfig config, Setting<?> setting, String rule) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterView;
@@ -350,11 +351,15 @@ public final class GossipNode implements AutoCloseable {
 		 * Sets the members through which this node joins. Without seeds, it forms a
 		 * cluster of its own, which others can join.
 		 * @param addresses the seeds, such as {@code host-a} or {@code 10.0.0.7:7946};
-		 * {@link SeedProvider} lists all forms
-		 * @throws InvalidSettingException if a seed is malformed
+		 * {@link SeedProvider} lists all forms. Blank ones are ignored.
+		 * @throws InvalidSettingException if a seed is malformed, or all are blank
 		 */
 		public Builder seeds(String... addresses) {
-			List<String> list = List.of(addresses);
+			List<String> list = Stream.of(addresses).filter((seed) -> !seed.isBlank()).toList();
+			if (list.isEmpty() && addresses.length > 0) {
+				throw new InvalidSettingException("seeds", "empty",
+						"must name a seed. Check for a variable that is not set");
+			}
 			list.forEach(SeedSource::parse);
 			this.seeds = list.isEmpty() ? null : new FixedSeeds(list);
 			this.fixedSeeds = list;

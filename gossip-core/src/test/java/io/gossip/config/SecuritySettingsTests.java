@@ -39,6 +39,11 @@ class SecuritySettingsTests {
 
 		return Stream.of(new Wrong("security.key", "is empty", remedy, (s) -> s.set(Settings.KEY, "")),
 				new Wrong("security.key", "is not in Base64", remedy, (s) -> s.set(Settings.KEY, GARBLED)),
+				new Wrong("security.key", "in quotes", "Remove them", (s) -> s.set(Settings.KEY, '"' + KEY + '"')),
+				new Wrong("security.key", "byte order mark", "Save its file",
+						(s) -> s.set(Settings.KEY, "\uFEFF" + KEY)),
+				new Wrong("security.key", "URL-safe", "each _ with /",
+						(s) -> s.set(Settings.KEY, "_" + KEY.substring(1))),
 				new Wrong("security.key", "is 31 bytes long", remedy, (s) -> s.set(Settings.KEY, SHORT)),
 				new Wrong("security.key", "only 1 different", remedy, (s) -> s.set(Settings.KEY, ZEROS)),
 				new Wrong("security.key", "only 7 different", remedy, (s) -> s.set(Settings.KEY, TEXT)),

@@ -63,6 +63,19 @@ class JvmVariantsIT {
 	 * Only on JDK 21 does a virtual thread that waits within a monitor keep its carrier.
 	 */
 	@Test
+	void aServiceSeedFailsTheStartOfAJvmWithoutTheDnsModule() {
+		String modules = "java.se,jdk.unsupported,jdk.management,jdk.net";
+		try (ChildProcess application = ChildProcess
+			.java("--limit-modules", modules, Caller.class.getName(), "--gossip.seeds=srv:_gossip._udp.example.invalid",
+					"--spring.main.web-application-type=none")
+			.arguments(Stream.of(TestNode.properties()).map("--"::concat).toList())
+			.start()) {
+			assertThat(application.awaitExit()).isOne();
+			assertThat(application.output()).contains("APPLICATION FAILED TO START", "jdk.naming.dns");
+		}
+	}
+
+	@Test
 	void aListenerCanCallAMemberAtStartupWithOneCarrierThread() {
 		String home = (Runtime.version().feature() == 21) ? System.getProperty("java.home")
 				: System.getenv("JAVA_21_HOME");

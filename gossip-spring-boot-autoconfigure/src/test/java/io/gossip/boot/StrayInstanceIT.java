@@ -3,11 +3,21 @@ package io.gossip.boot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.runtime.StandaloneTransport;
+import io.gossip.internal.transport.EventLoopScheduler;
+import io.gossip.node.GossipNode;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
@@ -16,8 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.annotation.EnableCaching;
@@ -50,6 +62,51 @@ class StrayInstanceIT {
 
 	private static void becomeAnotherUser() throws IOException {
 		System.setProperty("user.home", Files.createDirectory(TemporaryHome.path().resolve("other")).toString());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "${SEEDS:}", "${A:},${B:}", "localhost:1,${PEER:}" })
+	void anUnsetVariableDoesNotMakeADeployedInstanceAClusterOfOne(String seeds, CapturedOutput output) {
+		assertThatException().isThrownBy(() -> run(Plain.class, DEPLOYED, KEY, "--gossip.seeds=" + seeds));
+		assertThat(output).contains("APPLICATION FAILED TO START", "Set the variable");
+	}
+
+	@Test
+	void onlyBlankSeedsStartOnALaptopButNotWithAKey() {
+		try (ConfigurableApplicationContext instance = run(Plain.class, "--gossip.seeds=${A:},${B:}")) {
+			assertThat(instance.isRunning()).isTrue();
+		}
+		assertThatException().isThrownBy(() -> run(Plain.class, KEY, "--gossip.seeds=${A:},${B:}"))
+			.withStackTraceContaining("Set the variable");
+	}
+
+	@Test
+	void aTrailingCommaAndAnEmptyPlaceholderAmongTheSeedsAreIgnored() {
+		try (ConfigurableApplicationContext seed = run(Plain.class);
+				ConfigurableApplicationContext instance = run(Plain.class, TestNode.seed(seed) + ", ${PEER:},")) {
+			TestNode.awaitAlive(instance, 2);
+		}
+	}
+
+	@Test
+	void aNodeThatBreaksWhileItJoinsFailsTheStart() {
+		// No callback of an application can break the engine, so this needs the
+		// internals.
+		NodeRuntime[] runtime = new NodeRuntime[1];
+		SeedProvider breaking = () -> {
+			runtime[0].tell((engine, nowNanos) -> {
+				throw new NoSuchMethodError("planted");
+			});
+			return List.of();
+		};
+		runtime[0] = new NodeRuntime(GossipConfig.defaults(), breaking,
+				new EventLoopScheduler("gossip-broken", null, false, null), new StandaloneTransport(),
+				GossipEngine::new, new Counters());
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+			.withBean(GossipNode.class, () -> GossipNode.of(runtime[0]))
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("mixed versions")
+				.hasRootCauseMessage("planted"));
 	}
 
 	@ParameterizedTest

@@ -148,7 +148,9 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 		}
 		String target = fields.group(4);
 		// A single dot as the target means that the service is not available.
-		String host = target.endsWith(".") ? target.substring(0, target.length() - 1) : target;
+		// A name keeps its final dot, so that no search domain is tried, but an address
+		// loses it.
+		String host = target.matches("[0-9.]*\\.") ? target.substring(0, target.length() - 1) : target;
 		try {
 			if (!host.isEmpty() && host.indexOf(':') < 0) {
 				services.add(new Service(Integer.parseInt(fields.group(1)), Integer.parseInt(fields.group(2)),

@@ -31,8 +31,12 @@ final class SeedFile {
 		if (bytes.length > MAX_BYTES) {
 			throw new IOException("has more than " + MAX_BYTES + " bytes; a few seeds are enough");
 		}
+		String text = new String(bytes, StandardCharsets.UTF_8);
+		if (text.contains("\0")) {
+			throw new IOException("has zero bytes, as a file in UTF-16 does; save it in UTF-8");
+		}
 		// Some editors begin a file with a byte order mark.
-		List<String> lines = new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "").lines().toList();
+		List<String> lines = text.replace("\uFEFF", "").lines().toList();
 		if (lines.size() > MAX_LINES) {
 			throw new IOException("has more than " + MAX_LINES + " lines; a few seeds are enough");
 		}

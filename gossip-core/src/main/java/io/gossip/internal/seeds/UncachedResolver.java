@@ -48,6 +48,10 @@ public final class UncachedResolver implements SeedResolver.Lookup {
 	@Override
 	public InetAddress[] addresses(String host) throws UnknownHostException {
 		try {
+			String relative = host.replaceFirst("\\.$", "");
+			if (isLocal(relative)) {
+				return InetAddress.getAllByName(relative);
+			}
 			for (String name : namesToAsk(host)) {
 				List<InetAddress> found = this.dns.addresses(name);
 				if (!found.isEmpty()) {
@@ -64,10 +68,14 @@ public final class UncachedResolver implements SeedResolver.Lookup {
 		return InetAddress.getAllByName(host);
 	}
 
+	private boolean isLocal(String host) throws IOException {
+		return host.equalsIgnoreCase("localhost")
+				|| lines(this.hosts).stream().flatMap(List::stream).anyMatch(host::equalsIgnoreCase);
+	}
+
 	/** Returns the full names in the order that resolv.conf(5) prescribes. */
 	private List<String> namesToAsk(String host) throws IOException {
-		if (!NAME.matcher(host).matches() || host.equalsIgnoreCase("localhost")
-				|| lines(this.hosts).stream().flatMap(List::stream).anyMatch(host::equalsIgnoreCase)) {
+		if (!NAME.matcher(host).matches()) {
 			return List.of();
 		}
 		if (host.endsWith(".")) {

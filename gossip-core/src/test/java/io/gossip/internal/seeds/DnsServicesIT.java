@@ -40,16 +40,16 @@ class DnsServicesIT {
 	void recordsAreOrderedByPriorityAndWeightWithoutDuplicates() throws Exception {
 		tell(new Srv(20, 0, 7948, "c.example.org"), new Srv(10, 1, 7947, "b.example.org"),
 				new Srv(10, 60, 7946, "a.example.org"), new Srv(30, 0, 7946, "a.example.org"));
-		assertThat(this.services.services(NAME)).containsExactly(new SeedAddress("a.example.org", 7946),
-				new SeedAddress("b.example.org", 7947), new SeedAddress("c.example.org", 7948));
+		assertThat(this.services.services(NAME)).containsExactly(new SeedAddress("a.example.org.", 7946),
+				new SeedAddress("b.example.org.", 7947), new SeedAddress("c.example.org.", 7948));
 	}
 
 	@Test
 	void everyLookupAsksTheServerAgain() throws Exception {
 		tell(new Srv(0, 0, 7946, "a.example.org"));
-		assertThat(this.services.services(NAME)).extracting(SeedAddress::host).containsExactly("a.example.org");
+		assertThat(this.services.services(NAME)).extracting(SeedAddress::host).containsExactly("a.example.org.");
 		tell(new Srv(0, 0, 7947, "b.example.org"));
-		assertThat(this.services.services(NAME)).extracting(SeedAddress::host).containsExactly("b.example.org");
+		assertThat(this.services.services(NAME)).extracting(SeedAddress::host).containsExactly("b.example.org.");
 	}
 
 	@Test
@@ -71,7 +71,7 @@ class DnsServicesIT {
 	@Test
 	void anInvalidRecordDoesNotAffectTheOthers() throws Exception {
 		tell(new Srv(0, 0, 0, "a.example.org"), new Srv(0, 0, 1, "bad host"), new Srv(0, 0, 7946, "b.example.org"));
-		assertThat(this.services.services(NAME)).containsExactly(new SeedAddress("b.example.org", 7946));
+		assertThat(this.services.services(NAME)).containsExactly(new SeedAddress("b.example.org.", 7946));
 	}
 
 	@Tag("slow")

@@ -1,6 +1,7 @@
 package io.gossip.internal.seeds;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,6 +18,13 @@ class SeedFileTests {
 
 	private Path file(String text) throws IOException {
 		return Files.writeString(this.directory.resolve("seeds"), text);
+	}
+
+	@Test
+	void aFileInUtf16IsRefusedForItsEncoding() throws Exception {
+		Path file = Files.writeString(this.directory.resolve("seeds"), "a:1\r\n", StandardCharsets.UTF_16);
+		assertThatExceptionOfType(IOException.class).isThrownBy(() -> SeedFile.read(file))
+			.withMessageContaining("UTF-16");
 	}
 
 	@Test

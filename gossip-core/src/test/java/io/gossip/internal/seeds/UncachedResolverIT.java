@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 import io.gossip.testing.ChildProcess;
@@ -39,6 +40,15 @@ class UncachedResolverIT {
 				Files.writeString(this.folder.resolve("resolv.conf"), configuration),
 				Files.writeString(this.folder.resolve("hosts"), "127.0.0.1 pinned.invalid # a comment"));
 		return hosts.addresses(host)[0].getHostAddress();
+	}
+
+	@Test
+	void theTargetOfAServiceIsNotLookedUpInASearchDomain() throws Exception {
+		this.server.records.put("_gossip._udp.shop.", List.of(new DnsResponder.Srv(0, 0, 7946, "orders.shop")));
+		this.server.hosts.putAll(Map.of("orders.shop.", 1, "orders.shop.svc.local.", 2));
+		String target = new DnsServices(this.server.url()).services("_gossip._udp.shop").get(0).host();
+		assertThat(lookUp(target, "search svc.local\noptions ndots:5")).isEqualTo("10.0.0.1");
+		assertThat(lookUp("localhost.", "")).isEqualTo("127.0.0.1");
 	}
 
 	@Test

@@ -106,9 +106,11 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		if (this.isRunning) {
 			return;
 		}
+		this.check.checkSeeds();
 		this.check.checkReachable();
 		startNode(this.isDrained && !this.starter.isStartedEarly());
 		GossipException rejection = this.starter.awaitAttempt();
+		this.check.checkIntact();
 		if (rejection instanceof GossipException.NotTrusted refusal) {
 			this.check.onRefused(refusal);
 		}

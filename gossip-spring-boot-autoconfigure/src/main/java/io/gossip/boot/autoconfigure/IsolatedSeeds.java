@@ -42,7 +42,7 @@ final class IsolatedSeeds {
 						+ " beans. Set {}=true to use them.", SEED_BEANS_PROPERTY);
 		}
 		// Unlike a provider, a list can be checked, so that loopback seeds need no key.
-		builder.seeds(properties.seeds().toArray(String[]::new));
+		builder.seeds(new PropertiesGossipConnectionDetails(properties).getSeeds().toArray(String[]::new));
 	}
 
 	/**

@@ -111,7 +111,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 		}
 		if (setting.type() == Path.class) {
 			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText)
-				.map((text) -> directory(setting, text));
+				.map((text) -> directory(setting, text.strip()));
 		}
 		if (UNSET_IF_BLANK.contains(setting)) {
 			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText).map(String::strip);
@@ -124,6 +124,10 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 	}
 
 	private static Path directory(Setting<?> setting, String text) {
+		if (text.matches("(?s)[\"'].*")) {
+			throw new InvalidSettingException(setting.name(), text,
+					"must not be in quotes. Remove them, because an env file passes them on");
+		}
 		try {
 			return Path.of(text);
 		}

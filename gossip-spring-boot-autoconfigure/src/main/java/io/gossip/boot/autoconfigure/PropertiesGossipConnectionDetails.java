@@ -12,7 +12,7 @@ final class PropertiesGossipConnectionDetails implements GossipConnectionDetails
 	private final List<String> seeds;
 
 	PropertiesGossipConnectionDetails(GossipProperties properties) {
-		this.seeds = List.copyOf(properties.seeds());
+		this.seeds = properties.seeds().stream().filter((seed) -> !seed.isBlank()).toList();
 	}
 
 	@Override

@@ -1,15 +1,19 @@
 package io.gossip.boot.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.GossipException;
+import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -50,6 +54,43 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	}
 
 	/**
+	 * Throws if an unset variable has left only blank seeds. A key is taken as a sign of
+	 * a deployment on virtual machines, where nothing else shows it.
+	 */
+	void checkSeeds() {
+		List<String> seeds = Binder.get(this.environment)
+			.bind("gossip.seeds", Bindable.listOf(String.class))
+			.orElse(null);
+		if (seeds == null || !this.node.lacksRemoteSeeds()) {
+			return;
+		}
+		boolean hasBlank = seeds.stream().anyMatch(String::isBlank);
+		if (Deployment.isCertain(this.environment) ? hasBlank || seeds.isEmpty()
+				: hasBlank && seeds.stream().allMatch(String::isBlank) && this.node.config().isEncrypted()
+						&& !TestIsolation.isActive(this.environment)) {
+			this.node.halt();
+			throw new MissingRequirementException(
+					"The property gossip.seeds is empty or has an empty entry, and names no other host, so this"
+							+ " instance would be a cluster of one.",
+					"Set the variable that it refers to. If this is the only seed, let it name this host. If it"
+							+ " is not deployed, remove the property.");
+		}
+	}
+
+	/** Throws if the node has stopped with an error, from which it will not recover. */
+	void checkIntact() {
+		if (this.node.phase() == NodePhase.BROKEN) {
+			Throwable failure = this.node.diagnostics().status().failure();
+			this.node.halt();
+			throw new GossipException(
+					"The gossip node has broken during the start: " + failure
+							+ ((failure instanceof LinkageError)
+									? ". Check the class path for mixed versions, as of Netty's modules" : ""),
+					failure);
+		}
+	}
+
+	/**
 	 * Throws the refusal of a seed, unless it may be harmless: without a key, the seed
 	 * may belong to a colleague or an unrelated project on this host.
 	 */
@@ -74,6 +115,7 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 		if (event.getState() != ReadinessState.ACCEPTING_TRAFFIC || this.hasBeenReady.getAndSet(true)) {
 			return;
 		}
+		checkIntact();
 		checkReachable();
 		if (this.isRefusalTolerated && needsItsCluster()) {
 			try {

@@ -97,6 +97,16 @@ class PropertyMappingTests {
 				of(AdvancedSettings.MAX_QUEUED_MESSAGES, "508", 508));
 	}
 
+	@Test
+	void aStateDirectoryIsTheSameWithATrailingSpaceOrCarriageReturnAndRefusedInQuotes() {
+		assertThat(List.of("/data ", "/data\r"))
+			.map((text) -> config(Map.of("gossip.node.state-directory", text)).get(Settings.STATE_DIRECTORY))
+			.containsOnly(Path.of("/data"));
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> config(Map.of("gossip.node.state-directory", "\"/data\"")))
+			.withMessageContaining("quotes");
+	}
+
 	@ParameterizedTest(name = "gossip.{0}={1}")
 	@MethodSource({ "settings", "advancedSettings" })
 	void aPropertyChangesItsSettingAndNoOther(Setting<?> setting, String text, Object value) {
