@@ -180,7 +180,7 @@ public final class JobRunner {
 			this.runs.begin(job, last, next);
 		}
 		else if (next.stage() != last.stage()) {
-			abandon(job, pause, next);
+			abandon(job, pause, last, next);
 		}
 		else {
 			plan.checked = next;
@@ -199,13 +199,14 @@ public final class JobRunner {
 		}
 	}
 
-	private void abandon(Declaration job, JobPause pause, JobRecord abandoned) {
+	private void abandon(Declaration job, JobPause pause, JobRecord last, JobRecord abandoned) {
 		if (!this.host.owns(job.name())) {
 			return;
 		}
 		this.host.write(abandoned);
 		this.counters.countJobFailure(job.name());
-		if (pause.isActive() || !abandoned.time().isAfter(pause.skippedUntil())) {
+		if (pause.isActive()
+				|| (abandoned.time().isAfter(last.time()) && !abandoned.time().isAfter(pause.skippedUntil()))) {
 			LOGGER.info("The run of {}, which {} did not finish, is not repeated, because of a pause", job,
 					abandoned.runner());
 		}
