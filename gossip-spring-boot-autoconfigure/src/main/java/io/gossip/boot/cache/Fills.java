@@ -58,7 +58,8 @@ final class Fills {
 		}
 	}
 
-	synchronized void onMiss(Object key) {
+	/** Records a direct miss, and returns its time. */
+	synchronized long onMiss(Object key) {
 		long nowNanos = this.clock.getAsLong();
 		Misses misses = this.unanswered.computeIfAbsent(new MissedKey(key, key.hashCode()), (absent) -> new Misses());
 		if (misses.count == 0 || nowNanos - misses.firstNanos > MAX_AGE_NANOS) {
@@ -70,13 +71,22 @@ final class Fills {
 		if (this.unanswered.size() > Loads.MAX_LOADS) {
 			this.unanswered.remove(this.unanswered.keySet().iterator().next());
 		}
+		return nowNanos;
+	}
+
+	boolean isRecent(long missedNanos) {
+		return this.clock.getAsLong() - missedNanos <= MAX_AGE_NANOS;
+	}
+
+	synchronized boolean hasUnansweredMiss(Object key) {
+		return this.unanswered.containsKey(new MissedKey(key, key.hashCode()));
 	}
 
 	/** Lets a put answer one miss of its key, and returns false if there is none. */
 	synchronized boolean answerMiss(Object key) {
 		MissedKey missed = new MissedKey(key, key.hashCode());
 		Misses misses = this.unanswered.remove(missed);
-		if (misses == null || this.clock.getAsLong() - misses.lastNanos > MAX_AGE_NANOS) {
+		if (misses == null || !isRecent(misses.lastNanos)) {
 			return false;
 		}
 		if (--misses.count > 0) {

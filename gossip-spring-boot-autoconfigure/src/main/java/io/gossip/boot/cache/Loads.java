@@ -91,6 +91,15 @@ final class Loads {
 	}
 
 	/**
+	 * Returns a load that ends by itself, for one of several that share the given one.
+	 */
+	synchronized Load split(Load shared) {
+		Load load = beginAsStored(new Object(), shared.id.key);
+		load.isObsolete = shared.isObsolete;
+		return load;
+	}
+
+	/**
 	 * Records that this thread puts a key, perhaps with data from one of its loads.
 	 * @param own the load whose result it is, which is left alone, or null
 	 */
@@ -229,6 +238,9 @@ final class Loads {
 
 	static final class Load {
 
+		/** When the direct miss occurred that has begun this load. */
+		volatile long missedNanos;
+
 		private final Id id;
 
 		private final Object thread = currentThread();
@@ -267,6 +279,10 @@ final class Loads {
 
 		void markStored() {
 			this.mayHaveStored = true;
+		}
+
+		boolean isOf(Object loader) {
+			return this.id.loader.equals(loader);
 		}
 
 		boolean isOfThisThread() {

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -46,10 +47,12 @@ final class SynchronizedLoads {
 	 * @param provider decides whose loads can be joined
 	 * @param lookup reads the value from the cache
 	 * @param store puts a loaded value into the cache
+	 * @param onFailure removes what a load has put before it threw, if that is outdated
 	 */
 	@SuppressWarnings("unchecked")
 	<T> @Nullable T get(Object key, Provider provider, Callable<T> loader,
-			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
+			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store,
+			Consumer<Loads.Load> onFailure) {
 		Cache.ValueWrapper joinedResult = null;
 		while (true) {
 			long completedLoadsBefore = this.completedLoads.get();
@@ -65,7 +68,7 @@ final class SynchronizedLoads {
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
 				return (T) runLoad(key, flight, loader,
-						(this.completedLoads.get() != completedLoadsBefore) ? lookup : () -> null, store);
+						(this.completedLoads.get() != completedLoadsBefore) ? lookup : () -> null, store, onFailure);
 			}
 			// A load that has been stored notices no more invalidations.
 			boolean mayTakeResult = isPlain && flight.isPlain && !flight.hasReturned;
@@ -111,7 +114,8 @@ final class SynchronizedLoads {
 	}
 
 	private @Nullable Object runLoad(Object key, Flight flight, Callable<?> loader,
-			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
+			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store,
+			Consumer<Loads.Load> onFailure) {
 		try {
 			Cache.ValueWrapper found = lookup.get();
 			if (found != null) {
@@ -125,6 +129,10 @@ final class SynchronizedLoads {
 				flight.result = new SimpleValueWrapper(value);
 			}
 			return value;
+		}
+		catch (RuntimeException | Error ex) {
+			onFailure.accept(flight.load);
+			throw ex;
 		}
 		finally {
 			this.loads.end(flight.load);

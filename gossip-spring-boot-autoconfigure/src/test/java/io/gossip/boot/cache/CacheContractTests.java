@@ -311,7 +311,7 @@ class CacheContractTests {
 		boolean supports(Read read) {
 			return switch (read) {
 				case PLAIN, SYNC, DIRECT -> true;
-				case FUTURE -> this != CACHE_LOADER && this != TWO_LEVELS;
+				case FUTURE -> this != CACHE_LOADER;
 				case SYNC_FUTURE -> this != CACHE_LOADER && this != MAP;
 			};
 		}

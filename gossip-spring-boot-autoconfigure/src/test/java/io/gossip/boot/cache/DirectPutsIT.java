@@ -70,6 +70,36 @@ class DirectPutsIT {
 	}
 
 	@Test
+	void aChangeInATransactionOutlastsAnotherThreadsAsynchronousLoad() {
+		assertThat(this.one.retrieve("tea")).isNull();
+		Caller.onAnotherThread(() -> this.transaction.executeWithoutResult((status) -> this.one.put("tea", 2)));
+		this.one.put("tea", 1);
+		assertThat(peek(this.one, "tea")).isNotEqualTo(1);
+	}
+
+	@Test
+	void inATransactionAnOldMissOfTheThreadDoesNotClaimARecentOneOfAnother() {
+		this.one.get("tea");
+		this.applications.run(120);
+		this.two.putIfAbsent("tea", 1);
+		Caller.onAnotherThread(() -> this.one.get("tea"));
+		this.transaction.executeWithoutResult((status) -> this.one.put("tea", 2));
+		assertThat(peek(this.two, "tea")).isNull();
+	}
+
+	@Test
+	void aKeyIsCachedAgainAlthoughAnObsoleteAsynchronousLoadNeverPuts() {
+		this.one.retrieve("tea");
+		this.one.evict("tea");
+		this.applications.run(31);
+		for (int load = 0; load < 2; load++) {
+			this.one.retrieve("tea");
+			this.one.put("tea", 2);
+		}
+		assertThat(peek(this.one, "tea")).isEqualTo(2);
+	}
+
+	@Test
 	void theStartingThreadWarmsUpUntilTheApplicationIsReady() {
 		assertThat(this.instances).allMatch((instance) -> peek(cache(instance), "warm") != null);
 		this.one.put("warm", 2);

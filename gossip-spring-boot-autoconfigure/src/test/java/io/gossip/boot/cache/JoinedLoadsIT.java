@@ -191,6 +191,7 @@ class JoinedLoadsIT {
 			.paused((pause) -> cache.get("tea", Provider.of(this.plain), () -> 1, () -> null, (load, value) -> {
 				loads.end(load);
 				pause.run();
+			}, (load) -> {
 			}));
 		loads.invalidate("tea");
 		Caller late = Caller.waiting((pause) -> getFromEmpty(cache, 2));
@@ -212,6 +213,7 @@ class JoinedLoadsIT {
 			pause.run();
 			return new SimpleValueWrapper(1);
 		}, (load, value) -> {
+		}, (load) -> {
 		}));
 		Caller waiter = Caller.waiting((pause) -> getFromEmpty(cache, 2));
 		assertThat(finder.finish()).isEqualTo(1);
@@ -220,6 +222,7 @@ class JoinedLoadsIT {
 
 	private Object getFromEmpty(SynchronizedLoads cache, int loaded) {
 		return cache.get("tea", Provider.of(this.plain), () -> loaded, () -> null, (load, value) -> {
+		}, (load) -> {
 		});
 	}
 

@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * An obsolete load removes its key only if it may have stored something. Otherwise each
@@ -64,6 +65,16 @@ class ObsoleteLoadsIT {
 			pause.run();
 			return 1;
 		}));
+	}
+
+	@Test
+	void anObsoleteSynchronizedLoadThatFailsRemovesWhatANestedCallHasStored() {
+		assertThatIllegalStateException().isThrownBy(() -> get(true, () -> {
+			Caller.onAnotherThread(this.cache::clear);
+			get(false, () -> 1);
+			throw new IllegalStateException();
+		}));
+		assertThat(get(false, () -> 2)).isEqualTo(2);
 	}
 
 	@ParameterizedTest
