@@ -11,7 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.Hazelcast;
@@ -19,6 +21,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
 import io.gossip.Codec;
 import io.gossip.Topic;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.ChildProcess;
@@ -35,6 +38,10 @@ import static org.awaitility.Awaitility.await;
 class MessagingBenchmark {
 
 	private static final int SUBSCRIBERS = 3;
+
+	private static final int MEMBERS = 16;
+
+	private static final Duration IDLE = Duration.ofSeconds(1);
 
 	private static final int BYTES = 100;
 
@@ -54,70 +61,61 @@ class MessagingBenchmark {
 
 	@Test
 	void compare() {
-		System.out
-			.println(String.join("\n", "| | blocking, per second | asynchronous, per second | lost | a lone message |",
-					"|---|---|---|---|---|", inOwnJvm("gossip"), inOwnJvm("hazelcast")));
-	}
-
-	/**
-	 * Unlike that of the tests, this JVM has its optimizing compiler and no assertions.
-	 */
-	private static String inOwnJvm(String product) {
-		return ChildProcess
-			.jdkTool("java", "-Xmx2g", "-cp", ChildProcess.classPath(), MessagingBenchmark.class.getName(), product)
-			.run()
-			.lines()
-			.filter((line) -> line.startsWith("|"))
-			.findFirst()
-			.orElseThrow();
+		System.out.println("| | blocking, per second | asynchronous, per second | lost | a lone message | a"
+				+ " first message to 16 |");
+		System.out.println("|---|---|---|---|---|---|");
+		BenchmarkJvm.ofThisLibrary(MessagingBenchmark.class).forEach(System.out::println);
+		BenchmarkJvm.rows(ChildProcess.classPath(), MessagingBenchmark.class, "Hazelcast").forEach(System.out::println);
 	}
 
 	public static void main(String[] args) throws InterruptedException {
 		MessagingBenchmark benchmark = new MessagingBenchmark();
-		System.out.println(args[0].equals("gossip") ? benchmark.gossip() : benchmark.hazelcast());
+		boolean isPeer = args[0].equals("Hazelcast");
+		String rates = benchmark
+			.rates(isPeer ? benchmark.hazelcast(SUBSCRIBERS + 1) : benchmark.gossip(SUBSCRIBERS + 1));
+		String first = benchmark.firstMessage(isPeer ? benchmark.hazelcast(MEMBERS) : benchmark.gossip(MEMBERS));
+		System.out.println("| " + args[0] + " | " + rates + " | " + first + " |");
 	}
 
-	private String gossip() throws InterruptedException {
+	private Members gossip(int size) {
 		List<GossipNode> nodes = new ArrayList<>();
-		try {
-			for (int i = 0; i <= SUBSCRIBERS; i++) {
-				GossipNode.Builder builder = GossipNode.builder()
-					.set(Settings.BIND_ADDRESS, "127.0.0.1")
-					.set(Settings.PORT, 0);
-				if (i > 0) {
-					builder.seeds(nodes.get(0).cluster().localMember().address().toString());
-				}
-				nodes.add(builder.start());
+		for (int i = 0; i < size; i++) {
+			GossipNode.Builder builder = GossipNode.builder()
+				.set(Settings.BIND_ADDRESS, "127.0.0.1")
+				.set(Settings.PORT, 0)
+				.set(AdvancedSettings.IDLE_TIMEOUT, IDLE.dividedBy(2));
+			if (i > 0) {
+				builder.seeds(nodes.get(0).cluster().localMember().address().toString());
 			}
-			await().until(() -> nodes.stream().allMatch((node) -> node.cluster().view().size() == nodes.size()));
-			List<Topic<byte[]>> topics = nodes.stream()
-				.map((node) -> node.cluster().topic("prices", Codec.bytes()))
-				.toList();
-			topics.stream().skip(1).forEach((topic) -> topic.subscribe((message) -> hear(message.payload())));
-			return row("this library", topics.get(0)::publish, topics.get(0)::publishAsync);
+			nodes.add(builder.start());
 		}
-		finally {
-			nodes.forEach(GossipNode::close);
-		}
+		await().until(() -> nodes.stream().allMatch((node) -> node.cluster().view().size() == size));
+		List<Topic<byte[]>> topics = nodes.stream()
+			.map((node) -> node.cluster().topic("prices", Codec.bytes()))
+			.toList();
+		topics.forEach((topic) -> topic.subscribe((message) -> hear(message.payload())));
+		return new Members(topics.stream().<Consumer<byte[]>>map((topic) -> topic::publish).toList(),
+				topics.get(0)::publishAsync, () -> nodes.forEach(GossipNode::close));
 	}
 
-	private String hazelcast() throws InterruptedException {
-		try {
-			List<HazelcastInstance> members = new ArrayList<>();
-			for (int i = 0; i <= SUBSCRIBERS; i++) {
-				members.add(Hazelcast.newHazelcastInstance(onLoopback()));
-			}
-			await().atMost(Duration.ofMinutes(1))
-				.until(() -> members.stream().allMatch((each) -> each.getCluster().getMembers().size() > SUBSCRIBERS));
-			List<ITopic<byte[]>> topics = members.stream().map((member) -> member.<byte[]>getTopic("prices")).toList();
-			topics.stream()
-				.skip(1)
-				.forEach((topic) -> topic.addMessageListener((message) -> hear(message.getMessageObject())));
-			return row("Hazelcast", topics.get(0)::publish, topics.get(0)::publishAsync);
+	private Members hazelcast(int size) {
+		List<HazelcastInstance> members = Stream.generate(() -> Hazelcast.newHazelcastInstance(onLoopback()))
+			.limit(size)
+			.toList();
+		await().atMost(Duration.ofMinutes(1))
+			.until(() -> members.stream().allMatch((each) -> each.getCluster().getMembers().size() == size));
+		List<ITopic<byte[]>> topics = members.stream().map((member) -> member.<byte[]>getTopic("prices")).toList();
+		for (int i = 0; i < size; i++) {
+			Member self = members.get(i).getCluster().getLocalMember();
+			topics.get(i).addMessageListener((message) -> {
+				if (!self.equals(message.getPublishingMember())) {
+					hear(message.getMessageObject());
+				}
+			});
 		}
-		finally {
-			Hazelcast.shutdownAll();
-		}
+		return new Members(topics.stream().<Consumer<byte[]>>map((topic) -> topic::publish).toList(),
+				topics.get(0)::publishAsync,
+				() -> members.forEach((member) -> member.getLifecycleService().terminate()));
 	}
 
 	private static Config onLoopback() {
@@ -140,21 +138,35 @@ class MessagingBenchmark {
 		}
 	}
 
-	private String row(String title, Consumer<byte[]> blocking, Function<byte[], CompletionStage<?>> asynchronous)
-			throws InterruptedException {
+	/** Each member publishes in turn, after a pause in which unused connections close. */
+	private String firstMessage(Members members) throws InterruptedException {
+		long[] nanos = new long[3 * MEMBERS];
+		for (int i = 0; i < nanos.length; i++) {
+			int before = this.heard.get();
+			await().during(IDLE).until(() -> this.heard.get() == before);
+			nanos[i] = burst(members.publishers.get(i % MEMBERS), 1, MEMBERS - 1);
+		}
+		members.close.run();
+		long[] warm = Arrays.stream(nanos).skip(MEMBERS).sorted().toArray();
+		return String.format(Locale.ROOT, "%.1f ms", warm[MEMBERS] / 1e6);
+	}
+
+	private String rates(Members members) throws InterruptedException {
+		Consumer<byte[]> blocking = members.publishers.get(0);
 		Semaphore window = new Semaphore(WINDOW);
 		Consumer<byte[]> paced = (message) -> {
 			window.acquireUninterruptibly();
-			asynchronous.apply(message).whenComplete((result, failure) -> window.release());
+			members.asynchronous.apply(message).whenComplete((result, failure) -> window.release());
 		};
-		burst(blocking, BURST);
-		burst(paced, 3 * BURST);
+		burst(blocking, BURST, SUBSCRIBERS);
+		burst(paced, 3 * BURST, SUBSCRIBERS);
 		this.heard.set(0);
 		String blockingRate = rate(blocking);
 		String pacedRate = rate(paced);
 		int lost = 2 * BURSTS * BURST * SUBSCRIBERS - this.heard.get();
 		long[] lone = sorted(LONE_MESSAGES, blocking, 1);
-		return String.format(Locale.ROOT, "| %s | %s | %s | %,d | %.2f ms |", title, blockingRate, pacedRate, lost,
+		members.close.run();
+		return String.format(Locale.ROOT, "%s | %s | %,d | %.2f ms", blockingRate, pacedRate, lost,
 				lone[LONE_MESSAGES / 2] / 1e6);
 	}
 
@@ -167,24 +179,28 @@ class MessagingBenchmark {
 	private long[] sorted(int bursts, Consumer<byte[]> publisher, int messages) throws InterruptedException {
 		long[] nanos = new long[bursts];
 		for (int i = 0; i < bursts; i++) {
-			nanos[i] = burst(publisher, messages);
+			nanos[i] = burst(publisher, messages, SUBSCRIBERS);
 		}
 		Arrays.sort(nanos);
 		return nanos;
 	}
 
 	/** Returns how many nanoseconds a burst takes. */
-	private long burst(Consumer<byte[]> publisher, int messages) throws InterruptedException {
+	private long burst(Consumer<byte[]> publisher, int messages, int subscribers) throws InterruptedException {
 		long startNanos = System.nanoTime();
 		for (int left = messages - 1; left >= 0; left--) {
 			byte[] message = new byte[BYTES];
 			message[0] = (byte) ((left == 0) ? 1 : 0);
 			publisher.accept(message);
 		}
-		if (!this.ends.tryAcquire(SUBSCRIBERS, 1, TimeUnit.MINUTES)) {
+		if (!this.ends.tryAcquire(subscribers, 1, TimeUnit.MINUTES)) {
 			throw new IllegalStateException("The last message of a burst has not arrived");
 		}
 		return System.nanoTime() - startNanos;
+	}
+
+	private record Members(List<Consumer<byte[]>> publishers, Function<byte[], CompletionStage<?>> asynchronous,
+			Runnable close) {
 	}
 
 }

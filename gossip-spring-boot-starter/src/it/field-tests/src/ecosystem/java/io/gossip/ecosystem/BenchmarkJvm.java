@@ -1,0 +1,31 @@
+package io.gossip.ecosystem;
+
+import java.io.File;
+import java.util.stream.Stream;
+
+import io.gossip.testing.ChildProcess;
+
+/**
+ * Runs a benchmark's main class, which prints rows of a table. Unlike that of the tests,
+ * its JVM has the optimizing compiler and no assertions.
+ */
+final class BenchmarkJvm {
+
+	private BenchmarkJvm() {
+	}
+
+	/** Also measures the gossip-core jar that {@code benchmark.baseline} names. */
+	static Stream<String> ofThisLibrary(Class<?> main) {
+		Stream<String> baseline = Stream.ofNullable(System.getProperty("benchmark.baseline"))
+			.flatMap((jar) -> rows(jar + File.pathSeparator + ChildProcess.classPath(), main, "baseline"));
+		return Stream.concat(rows(ChildProcess.classPath(), main, "this library"), baseline);
+	}
+
+	static Stream<String> rows(String classPath, Class<?> main, String title) {
+		return ChildProcess.jdkTool("java", "-Xmx2g", "-cp", classPath, main.getName(), title)
+			.run()
+			.lines()
+			.filter((line) -> line.startsWith("|"));
+	}
+
+}
