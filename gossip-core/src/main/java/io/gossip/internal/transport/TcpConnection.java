@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * Netty keeps what it cannot write yet in direct memory, and blocks the event loop if
- * that runs out. Frames therefore wait on the heap, and reach the channel in slices.
+ * that runs out. Frames therefore wait on the heap, and reach the channel in batches.
  */
 final class TcpConnection extends ChannelInboundHandlerAdapter {
 
@@ -202,7 +202,6 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	private void open() {
 		this.state = State.OPEN;
 		this.lastUsedNanos = System.nanoTime();
-		writeWaiting();
 		flush();
 	}
 
@@ -233,7 +232,6 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	void send(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
 		this.unsentBytes += bytes.readableBytes();
 		this.waiting.add(new Frame(bytes, result));
-		writeWaiting();
 	}
 
 	/** Hands the channel as much as it may hold. A write that fails at once reenters. */
@@ -245,9 +243,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		this.isWriting = true;
 		try {
 			while (!this.waiting.isEmpty() && this.endpoint.roomInChannel(this.channelBytes) > 0) {
-				if (this.isFirstBegun || beginFirst()) {
-					writeSlice(open);
-				}
+				writeBatch(open);
 			}
 		}
 		finally {
@@ -279,33 +275,46 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		return true;
 	}
 
-	private void writeSlice(Channel open) {
-		Frame frame = this.waiting.element();
-		int bytes = Math.min(frame.bytes.readableBytes(), this.endpoint.roomInChannel(this.channelBytes));
-		boolean isLast = bytes == frame.bytes.readableBytes();
-		if (isLast) {
-			this.waiting.remove();
-			this.isFirstBegun = false;
+	/** Copies frames into one buffer, of which the first and the last may be parts. */
+	private void writeBatch(Channel open) {
+		int mostBytes = this.unsentBytes - this.channelBytes + this.waiting.size() * this.security.overheadBytes();
+		int room = Math.min(this.endpoint.roomInChannel(this.channelBytes), mostBytes);
+		ByteBuf batch = open.alloc().ioBuffer(room, room);
+		List<Frame> finished = new ArrayList<>();
+		while (batch.isWritable() && !this.waiting.isEmpty()) {
+			if (this.isFirstBegun || beginFirst()) {
+				ByteBuf first = this.waiting.element().bytes;
+				batch.writeBytes(first, Math.min(first.readableBytes(), batch.writableBytes()));
+				if (!first.isReadable()) {
+					first.release();
+					finished.add(this.waiting.remove());
+					this.isFirstBegun = false;
+				}
+			}
 		}
+		int bytes = batch.readableBytes();
 		this.channelBytes += bytes;
 		this.endpoint.countInChannels(bytes);
-		open.write(isLast ? frame.bytes : frame.bytes.readRetainedSlice(bytes)).addListener((future) -> {
-			this.channelBytes -= bytes;
-			this.endpoint.countInChannels(-bytes);
-			if (!future.isSuccess()) {
-				frame.loseResult();
-				return;
-			}
-			this.lastUsedNanos = System.nanoTime();
-			release(bytes);
-			if (isLast && frame.result != null) {
+		open.write(batch).addListener((future) -> onWritten(future.isSuccess(), bytes, finished));
+	}
+
+	private void onWritten(boolean isSuccess, int bytes, List<Frame> finished) {
+		this.channelBytes -= bytes;
+		this.endpoint.countInChannels(-bytes);
+		if (!isSuccess) {
+			finished.forEach(Frame::loseResult);
+			return;
+		}
+		this.lastUsedNanos = System.nanoTime();
+		release(bytes);
+		for (Frame frame : finished) {
+			if (frame.result != null) {
 				frame.result.complete(null);
 			}
-			if (this.channelBytes == 0 && !this.waiting.isEmpty()) {
-				writeWaiting();
-				open.flush();
-			}
-		});
+		}
+		if (this.channelBytes == 0 && !this.waiting.isEmpty()) {
+			flush();
+		}
 	}
 
 	private boolean isForPeer(Frame frame) {
@@ -330,7 +339,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	void flush() {
-		if (this.state == State.OPEN && this.channel != null) {
+		if ((this.state == State.OPEN || this.state == State.DRAINING) && this.channel != null) {
+			writeWaiting();
 			this.channel.flush();
 		}
 	}

@@ -25,6 +25,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,7 @@ class MessagingBenchmark {
 			GossipNode.Builder builder = GossipNode.builder()
 				.set(Settings.BIND_ADDRESS, "127.0.0.1")
 				.set(Settings.PORT, 0)
+				.set(Settings.KEY, TestKeys.KEY)
 				.set(AdvancedSettings.IDLE_TIMEOUT, IDLE.dividedBy(2));
 			if (i > 0) {
 				builder.seeds(nodes.get(0).cluster().localMember().address().toString());
