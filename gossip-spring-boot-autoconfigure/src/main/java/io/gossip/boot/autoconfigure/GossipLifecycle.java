@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.gossip.GossipException;
 import io.gossip.Internal;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.config.InvalidSettingException;
@@ -108,7 +109,8 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		}
 		this.check.checkSeeds();
 		this.check.checkReachable();
-		startNode(this.isDrained && !this.starter.isStartedEarly());
+		startNode(this.isDrained && !this.starter.isStartedEarly(), () -> {
+		});
 		GossipException rejection = this.starter.awaitAttempt();
 		this.check.checkIntact();
 		if (rejection instanceof GossipException.NotTrusted refusal) {
@@ -122,7 +124,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		this.isRunning = true;
 	}
 
-	private void startNode(boolean mustRestart) {
+	private void startNode(boolean mustRestart, Runnable beforeStart) {
 		if (this.context.isClosed()) {
 			return;
 		}
@@ -137,6 +139,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 				return;
 			}
 			this.isDrained = false;
+			beforeStart.run();
 			this.starter.start();
 		}
 		finally {
@@ -186,7 +189,8 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 	 * member leaves first. Once the context has begun to close, this method does nothing.
 	 */
 	public void rejoin() {
-		startNode(true);
+		startNode(true, () -> this.node.services()
+			.putLibraryMetadata(ServiceMetadata.REJOINED, this.node.services().now().toString()));
 	}
 
 	/** Returns whether the context has started the node and not yet begun to stop it. */

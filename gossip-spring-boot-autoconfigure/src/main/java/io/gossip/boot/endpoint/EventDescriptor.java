@@ -35,11 +35,12 @@ import org.jspecify.annotations.Nullable;
  * no failure
  * @param processEnded whether the failed member's process is known to have ended or has
  * only gone silent, or null if the event is no failure
- * @param change what changed. For an update, this is {@code restart}, {@code ready}, a
- * reason for getting no calls such as {@code draining}, {@code address},
- * {@code ownership}, {@code metadata} or {@code certificate}. For a zone event it is the
- * zone, and for a name conflict the address of the other process. It is null for other
- * events
+ * @param change what changed. For an update, this is {@code restart}, {@code rejoin},
+ * {@code ready}, a reason for getting no calls such as {@code draining}, {@code address},
+ * {@code ownership}, {@code metadata} or {@code certificate}. For a join it is
+ * {@code found} if the member was there before this node, or {@code rejoin} if its
+ * process has joined again on request. For a zone event it is the zone, and for a name
+ * conflict the address of the other process. It is null for other events
  * @param details the address and the metadata entries that an update has changed, with
  * their old and new values; null for other events
  * @param viewHash the view hash of this node when it handled the event
@@ -70,6 +71,9 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			change = changeOf(updated);
 			details = differences(updated.previous(), updated.member());
 		}
+		else if (event instanceof MemberEvent.Joined joined) {
+			change = arrivalOf(joined.member(), self);
+		}
 		else if (event instanceof NodeEvent.NameConflict conflict) {
 			change = "duplicate at " + conflict.duplicate();
 		}
@@ -90,11 +94,26 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 				Formats.viewHash(view.hash()));
 	}
 
+	private static @Nullable String arrivalOf(Member member, Member self) {
+		// The times are in ISO format, and rounded down to a second.
+		String started = member.metadata().get(ServiceMetadata.STARTED);
+		int order = (started != null) ? started.compareTo(self.metadata().getOrDefault(ServiceMetadata.STARTED, ""))
+				: 1;
+		if (order >= 0 && hasRejoined(member)) {
+			return "rejoin";
+		}
+		return (order <= 0) ? "found" : null;
+	}
+
+	private static boolean hasRejoined(Member member) {
+		return member.metadata().containsKey(ServiceMetadata.REJOINED);
+	}
+
 	private static String changeOf(MemberEvent.Updated event) {
 		Member before = event.previous();
 		Member after = event.member();
 		if (event.isRestart()) {
-			return "restart";
+			return hasRejoined(after) ? "rejoin" : "restart";
 		}
 		Availability availability = Availability.declaredBy(after);
 		Availability previous = Availability.declaredBy(before);

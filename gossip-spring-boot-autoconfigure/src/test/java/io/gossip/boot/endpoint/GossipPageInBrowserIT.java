@@ -3,12 +3,14 @@ package io.gossip.boot.endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.TestNode;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletResponse;
@@ -249,14 +251,54 @@ class GossipPageInBrowserIT {
 			TestNode.awaitAlive(one, 2);
 			open(one);
 			browser.await("#headline", "All 2 members are healthy");
+			browser.choose("table");
+			browser.evaluate("document.querySelectorAll('td [data-open]')[1].click()");
 			one.stop();
 			browser.await("#headline", "one does not answer");
+			assertThat(browser.text("#outdated")).startsWith("Out of date by");
+			assertThat(List.of("table", "side")).allSatisfy((box) -> {
+				assertThat(browser.text("#" + box)).contains("was alive");
+				assertThat(browser.evaluate("getComputedStyle(" + box + ").filter").asString()).contains("grayscale");
+			});
+			browser.await("#side time", " s ago");
 			assertThat(browser.text("#headline"))
 				.containsPattern("You see what it knew \\d+ s ago. Ask another: two\\.");
 			assertThat(browser.evaluate("document.body.className").asString()).isEqualTo("stale");
 			browser.save(SCREENS.resolve("live-node-gone.png"), false);
-			assertThat(browser.evaluate("document.querySelector('#headline a').href").asString()).isEqualTo(
-					"http://127.0.0.1:" + two.getEnvironment().getProperty("local.server.port") + "/actuator/gossip");
+			assertThat(browser.evaluate("document.querySelector('#headline a').href").asString())
+				.isEqualTo("http://127.0.0.1:" + two.getEnvironment().getProperty("local.server.port")
+						+ "/actuator/gossip#table");
+		}
+	}
+
+	@Test
+	void aNodeSaysThatItHasFoundTheOthersAndARejoinIsNoRestart() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
+						"--gossip.node.name=two")) {
+			open(two);
+			browser.await("#side", "This node started and found 1 memberone");
+			two.getBean(GossipLifecycle.class).rejoin();
+			browser.await("#side", "This node rejoined and found 1 memberone");
+			assertThat(browser.text("#side")).doesNotContain("restart", "one joined");
+			assertThat(browser.errors()).isEmpty();
+			open(one);
+			browser.await("#side", "two rejoined");
+			assertThat(browser.text("#side")).doesNotContain("restart");
+		}
+	}
+
+	@Test
+	void justAfterAColdStartAJobWaitsForItsOwnerWithoutAWarning() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.ownership.settling-time=10m");
+				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
+						"--gossip.ownership.settling-time=10m")) {
+			TestNode.cluster(two).jobs().scheduleAtFixedRate("Archive.run", Duration.ofDays(1), (time) -> {
+			});
+			open(two);
+			browser.choose("jobs");
+			browser.await("#jobs", "not decided yetThis node is waiting to hear from all instances");
+			assertThat(browser.text("#jobs .problem")).isEmpty();
 		}
 	}
 

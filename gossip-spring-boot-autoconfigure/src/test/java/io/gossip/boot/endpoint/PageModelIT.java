@@ -60,6 +60,39 @@ class PageModelIT {
 		return browser.evaluate(PRELUDE + script + "})()").asString();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "draining, 2 min ago", "ready, \u2013" })
+	void theTableGivesTheAgeOfTheStateThatItShowsOrNone(String change, String since) {
+		assertThat(evaluate("""
+				const { table } = await import('./gossip/page/table.js');
+				allAlive();
+				const { id, name: member } = Object.assign(answer.members[1], { availability: 'DRAINING' });
+				answer.events = [{ kind: 'Updated', change: '%s', id, member, time: ago(2) }];
+				return table(read(answer).members, 'State', 1)[0].querySelector('td:nth-child(5)').textContent;
+				""".formatted(change))).isEqualTo(since);
+	}
+
+	@Test
+	void theDetailsShowEmptyLabelsAndOfTheLibrarysOnlyThoseThatTheyName() {
+		assertThat(evaluate("""
+						const { details } = await import('./gossip/page/side.js');
+						Object.assign(answer.members[0].metadata, { canary: '', 'gossip.ownership': 'standby' });
+						const cluster = read(answer);
+						const parts = details(cluster, cluster.named.get('orders-1'));
+				return parts.find(({ tagName }) => tagName === 'DL').textContent;
+						""")).contains("canary(empty)", "serviceorders", "HTTP port8080")
+			.doesNotContain("gossip.", "standby");
+	}
+
+	@Test
+	void aNodeWithoutMembersHasAMapWithoutInvalidNumbers() {
+		assertThat(evaluate("""
+				const { map } = await import('./gossip/page/map.js');
+				Object.assign(answer, { members: [], node: { phase: 'STOPPED' } });
+				return map(read(answer), { width: 900, height: 500 }, {}).picture.outerHTML;
+				""")).contains("0 members").doesNotContain("NaN");
+	}
+
 	@Test
 	void aMemberThatLeftIsOnTheMapForTenMinutesAndInTheHistoryForLonger() {
 		assertThat(evaluate("""

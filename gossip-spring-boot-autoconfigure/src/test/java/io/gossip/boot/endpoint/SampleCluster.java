@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -108,6 +109,20 @@ final class SampleCluster {
 		cluster.event("Updated", 1, 3000, null, "draining");
 		cluster.values
 			.add(new ValueDescriptor("new-checkout", "on", cluster.members.get(1).name(), null, NOW.minusSeconds(70)));
+		return cluster.describe(0);
+	}
+
+	/**
+	 * A cluster whose last member has failed.
+	 * @param pattern the names, with a format specifier for the number
+	 */
+	static GossipDescriptor withFailure(int size, String pattern) {
+		SampleCluster cluster = new SampleCluster("shop");
+		for (int i = 0; i < size; i++) {
+			cluster.add(String.format(Locale.ROOT, pattern, 100 + i), ZONES[i % 3], "payments", Duration.ofHours(2));
+		}
+		cluster.restart(1, 30_000);
+		cluster.fail(size - 1, 4000, 1);
 		return cluster.describe(0);
 	}
 

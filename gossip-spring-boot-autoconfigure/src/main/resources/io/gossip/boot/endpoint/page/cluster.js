@@ -1,11 +1,13 @@
 // Asks the node every second while people look, and draws its answer.
 
 import { html, icon, show } from './dom.js';
+import { keepingFocus } from './focus.js';
 import { find, isRing, map, next } from './map.js';
 import { figures, look, matches, read, STATES } from './model.js';
 import { caches, jobs } from './sheets.js';
 import { details, happened, others } from './side.js';
 import { ROWS, table } from './table.js';
+import { shorten } from './text.js';
 import { times } from './times.js';
 import { span } from './words.js';
 
@@ -13,6 +15,9 @@ import { span } from './words.js';
 const LARGE = 500;
 
 const TIMEOUT_MILLIS = 5000;
+
+/** Whether the parts of the page stand below each other, as in cluster.css. The map then fills the first screen. */
+const STACKED = matchMedia('(max-width: 1000px)');
 
 const box = (id) => document.getElementById(id);
 
@@ -35,21 +40,23 @@ async function ask() {
 		return { title: 'This node does not answer properly', text: `It answers with status ${response.status}. ` };
 	}
 	const text = await response.text();
-	state.answeredAt = performance.now();
 	const { members, events } = state.answer ?? {};
 	// Actuator leaves out nulls, unless it is set to use the application's JSON mapper.
 	const answer = { members, events, ...JSON.parse(text, (key, value) => value ?? undefined) };
-	Object.assign(state, { answer, cluster: read(answer) });
+	Object.assign(state, { answer, cluster: read(answer), answeredAt: performance.now() });
 	return undefined;
 }
 
 async function keepAsking() {
-	const name = state.answer?.node.name ?? 'This node';
+	const name = shorten(state.answer?.node.name ?? 'This node');
 	if (!document.hidden) {
 		state.problem = await ask().catch(() => ({ title: `${name} does not answer` }));
 	}
+	if (state.problem && state.answer) {
+		state.cluster = read(state.answer, performance.now() - state.answeredAt);
+	}
 	setTimeout(keepAsking, state.answer?.members.length > LARGE ? 3000 : 1000);
-	draw();
+	keepingFocus(draw);
 }
 
 function draw() {
@@ -61,17 +68,21 @@ function draw() {
 	if (!cluster && !problem) {
 		return;
 	}
-	const last = () => [` You see what it knew ${span(performance.now() - state.answeredAt)} ago.`, others(cluster)];
+	const age = span(performance.now() - state.answeredAt);
+	const last = () => [` You see what it knew ${age} ago.`, others(cluster)];
 	const [fact, also] = problem ? [{ symbol: 'failed', title: problem.title, text: [problem.text, cluster && last()] }]
 		: cluster.facts;
 	document.title = `${fact.title} · ${cluster?.cluster ?? 'Gossip'}`;
+	// Unlike the text of the headline, its title has no age that would be read out every second.
+	show(box('spoken'), new Text(fact.title));
+	show(box('outdated'), problem && cluster && new Text(`Out of date by ${age}`));
 	box('headline').className = fact.symbol;
 	show(box('headline'), icon(fact.symbol, 34), html('div', {}, html('h2', {}, fact.title),
 		html('p', {}, fact.text, also && html('em', {}, ` Also: ${also.title}.`))));
 	if (cluster) {
 		const { node, time } = cluster;
 		box('name').textContent = cluster.cluster;
-		box('source').textContent = `as ${node.name ?? 'this node'} sees it · ${time.slice(11, 19)} UTC`;
+		box('source').textContent = `as ${shorten(node.name ?? 'this node')} sees it · ${time.slice(11, 19)} UTC`;
 		show(box('figures'), figures(cluster).map(({ value, of, text, isBad }) => html('div', { class: isBad && 'bad' },
 			html('dt', {}, text), html('dd', {}, value, of && html('small', {}, ` ${of}`)))));
 		const open = [...cluster.named.values()].find((member) => member.id === state.open);
@@ -97,13 +108,15 @@ function offerViews(cluster) {
 		choice.setAttribute('aria-pressed', view === state.view);
 		box(view).hidden = view !== state.view;
 	}
+	box('nothing').hidden ||= state.view in SHEETS;
 	box('times').hidden = state.view in SHEETS;
 	box('search').hidden = state.view in SHEETS;
 }
 
 function drawTimes(cluster, width) {
 	const isSmall = isRing(cluster, width);
-	show(box('times'), times(cluster, width, isSmall), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
+	const isLow = !STACKED.matches && innerHeight < 800;
+	show(box('times'), times(cluster, width, isSmall, isLow ? 3 : 6), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
 		.map((each) => html('span', {}, icon(each.toLowerCase(), 14), ` ${STATES[each]}`)),
 	html('span', {}, icon('trouble', 14), ' has a problem'),
 	html('span', {}, icon('idle', 14), ' gets no calls'),
@@ -112,12 +125,14 @@ function drawTimes(cluster, width) {
 
 function drawMembers(cluster) {
 	const found = state.query ? cluster.members.filter((member) => matches(member, state.query)) : undefined;
-	const { clientWidth: width, clientHeight: height } = box('map');
+	box('nothing').hidden = found?.length !== 0;
+	const { clientWidth: width, clientHeight, offsetTop } = box('map');
+	const height = STACKED.matches ? Math.max(document.documentElement.clientHeight - offsetTop - 12, 260) : clientHeight;
 	if (state.view === 'table') {
 		show(box('table'), table(found ?? cluster.members, state.sort, state.rows, state.open));
 	}
 	else if (width) {
-		const { picture, places } = map(cluster, { width, height: Math.max(height, 360) },
+		const { picture, places } = map(cluster, { width, height: Math.max(height, 160) },
 			{ ...state, found: found && new Set(found) });
 		state.places = places;
 		show(box('map'), picture);
@@ -128,7 +143,16 @@ function drawMembers(cluster) {
 function set(change) {
 	Object.assign(state, change);
 	if (state.cluster) {
-		draw();
+		keepingFocus(draw);
+	}
+}
+
+/** Opens the details of a member, or closes them. On a phone they lie below the screen. */
+function inspect(id) {
+	set({ open: id });
+	if (id) {
+		box('side').scrollTop = 0;
+		box('side').scrollIntoView({ block: 'nearest' });
 	}
 }
 
@@ -163,7 +187,7 @@ const on = (id, type, listener) => box(id).addEventListener(type, listener);
 
 on('map', 'pointermove', (event) => tell(under(event), event.clientX, event.clientY));
 on('map', 'pointerleave', () => tell());
-on('map', 'click', (event) => set({ open: under(event)?.id }));
+on('map', 'click', (event) => inspect(under(event)?.id));
 on('map', 'blur', () => set({ cursor: undefined }));
 on('map', 'keydown', (event) => {
 	const direction = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[event.key];
@@ -171,16 +195,17 @@ on('map', 'keydown', (event) => {
 		event.preventDefault();
 		const member = next(state.places, state.cursor ?? state.open, ...direction);
 		set({ cursor: member?.id });
+		box('map').querySelector('.cursor')?.scrollIntoView({ block: 'nearest' });
 		tell(member);
 	}
 	else if (event.key === 'Enter') {
-		set({ open: state.cursor });
+		inspect(state.cursor);
 	}
 });
 on('search', 'input', ({ target }) => search(target.value));
 on('search', 'keydown', ({ key }) => {
 	if (key === 'Enter' && state.query) {
-		set({ open: state.cluster.members.find((member) => matches(member, state.query))?.id });
+		inspect(state.cluster?.members.find((member) => matches(member, state.query))?.id);
 	}
 });
 on('table', 'scroll', ({ target }) => {
@@ -206,8 +231,11 @@ document.addEventListener('click', ({ target }) => {
 	else if (view) {
 		choose(view);
 	}
-	else if (sort || open !== undefined) {
-		set(sort ? { sort } : { open });
+	else if (sort) {
+		set({ sort });
+	}
+	else if (open !== undefined) {
+		inspect(open);
 	}
 });
 

@@ -2,14 +2,15 @@
 
 import { svg } from './dom.js';
 import { ring } from './ring.js';
-import { tiles } from './tiles.js';
+import { SMALL, tiles } from './tiles.js';
 
 /** Returns whether a cluster is small enough for a ring. */
-export const isRing = ({ members }, width) => members.length <= Math.min(12, width / 78);
+export const isRing = ({ members }, width) => members.length <= Math.min(SMALL, width / 78);
 
 /** Returns the picture, which may be higher than its box, and the place of each member in it. */
 export function map(cluster, size, marked) {
-	const { parts, places, height } = (isRing(cluster, size.width) ? ring : tiles)(cluster, size, marked);
+	const { parts, places, height } = (isRing(cluster, size.width) && ring(cluster, size, marked))
+		|| tiles(cluster, size, marked);
 	const outlines = places.filter(({ member }) => member.isSelf || [marked.open, marked.cursor].includes(member.id))
 		.map(({ member, x, y, w, h }) => svg('rect', { class: `outline ${member.id === marked.cursor ? 'cursor' : ''}`,
 			x: x - w / 2 - 4, y: y - h / 2 - 4, width: w + 8, height: h + 8, rx: Math.min(w, h) / 4 + 4 }));

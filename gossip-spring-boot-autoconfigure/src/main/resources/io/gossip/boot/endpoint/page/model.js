@@ -1,5 +1,6 @@
 // Reads the answer of the endpoint: which members there are, and what is wrong.
 
+import { shorten } from './text.js';
 import { ago, count, digits, duration, list } from './words.js';
 
 /** The words for the states, worst first. */
@@ -40,17 +41,19 @@ const WORDS = /([^\s=]+)=(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
 /** Compares texts, and numbers in them by their value. */
 export const byName = new Intl.Collator('en', { numeric: true }).compare;
 
-/** Returns the cluster as the node sees it, from the JSON of the endpoint. */
-export function read(answer) {
-	const now = Date.parse(answer.time);
+/** Returns the cluster as the node sees it, from the JSON of the endpoint and, if that is out of date, its age. */
+export function read(answer, staleMillis = 0) {
+	const now = Date.parse(answer.time) + staleMillis;
 	const heard = new Map(answer.views.flatMap((view, i) => Object.entries(view.heardMillisAgo)
-		.map(([name, millis]) => [name, { millis, view: view.viewHash, isOther: i > 0 }])));
+		.map(([name, millis]) => [name, { millis: millis + staleMillis, view: view.viewHash, isOther: i > 0 }])));
 	const unreachable = answer.zones.filter((zone) => !zone.reachable).map((zone) => zone.name);
 	const all = withoutReplaced(answer.members.map((member) => ({
 		...member,
 		isSelf: member.id === answer.node.id,
 		isCut: unreachable.includes(member.zone),
 		sinceMillis: member.since && now - Date.parse(since(member, answer.node)),
+		shownMillis: shownFor(member, answer, now),
+		isStale: staleMillis > 0,
 		heard: heard.get(member.name),
 		accusers: member.accusers ?? []
 	}))).sort((a, b) => byName(a.name, b.name));
@@ -71,6 +74,21 @@ export function read(answer) {
 const since = (member, node) => (member.id === node.id && member.state === 'ALIVE' && member.metadata['gossip.started'])
 	|| member.since;
 
+/** Returns the name by which an event calls a reason for getting no calls. */
+export const changeOf = (reason) => reason.toLowerCase().replaceAll('_', '-');
+
+/** The events after which a running member may look different. */
+const CHANGES = ['ready', 'restart', 'rejoin', ...Object.keys(REASONS).map(changeOf)];
+
+/** Returns the age of the state that the page shows, which for one such as "draining" only an event can tell. */
+function shownFor(member, { node, events }, now) {
+	if (look(member).word === STATES[member.state]) {
+		return member.since && now - Date.parse(since(member, node));
+	}
+	const last = events.find(({ id, kind, change }) => id === member.id && (kind === 'Joined' || CHANGES.includes(change)));
+	return last?.change === changeOf(member.availability) ? now - Date.parse(last.time) : undefined;
+}
+
 /**
  * Keeps only the last process of each name among those that have failed or left. A node without a configured name is a
  * new member after each restart, and the view hides the earlier ones only while their successor is running.
@@ -87,12 +105,17 @@ const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;
 /** Returns the name of a member's service, or an empty text. */
 export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
 
-/** Returns whether a member has all words of a search: in its name, zone, state, address or metadata. */
+/** Returns the labels that the application has given a member. */
+export const labelsOf = ({ metadata }) => Object.entries(metadata).filter(([key]) => !key.startsWith('gossip.'));
+
+/** Returns whether a member has all words of a search: in its name, zone, state, address, service or labels. */
 export function matches(member, query) {
-	const { name, zone, address, id, metadata } = member;
+	const { name, zone, address, id, state, metadata } = member;
+	const fields = [...Object.entries({ name, zone, address, id, service: serviceOf(member), state: STATES[state] }),
+		['state', look(member).word], ...labelsOf(member)];
 	return [...query.toLowerCase().matchAll(WORDS)].every(([word, key, whole, start]) => (key === undefined
-		? [name, zone, look(member).word, address, id].some((text) => text.toLowerCase().includes(word))
-		: Object.entries({ ...metadata, zone, service: serviceOf(member) }).some(([each, value]) => each.toLowerCase() === key
+		? fields.some(([, value]) => value.toLowerCase().includes(word))
+		: [...fields, ...Object.entries(metadata)].some(([each, value]) => each.toLowerCase() === key
 			&& (whole ? JSON.stringify(value).toLowerCase() === whole : value.toLowerCase().startsWith(start)))));
 }
 
@@ -105,7 +128,7 @@ export function where(members) {
 }
 
 /** Returns "a failed" or "3 members failed, all in eu-1". */
-const who = (members, one, many = one) => (members.length === 1 ? `${members[0].name} ${one}`
+const who = (members, one, many = one) => (members.length === 1 ? `${shorten(members[0].name)} ${one}`
 	: `${digits(members.length)} members ${many}${where(members)}`);
 
 /** Returns what people should know, worst first. The first fact is the headline. */
@@ -196,7 +219,7 @@ function* ownFacts({ node, status }) {
 			text: text ?? `Another live process has it at ${status.duplicate}.` };
 	}
 	else if (status.isolated) {
-		yield { symbol: 'zone', title: `${node.name} sees no other member`, text: text ?? 'It keeps trying to join.' };
+		yield { symbol: 'zone', title: `${shorten(node.name)} sees no other member`, text: text ?? 'It keeps trying to join.' };
 	}
 	else if (node.phase !== 'JOINED') {
 		const what = { JOINING: 'is joining', LEAVING: 'is leaving', LEFT: 'has left the cluster' }[node.phase];
@@ -215,7 +238,8 @@ function whyFailed({ events }, failed) {
 
 /** Returns "it went silent. It was suspected by a for 1.1 s, and 2 others confirmed it". */
 export function cause({ processEnded, accuser, suspectedMillis, confirmations }) {
-	return (processEnded ? 'its process has ended' : 'it went silent') + (accuser ? `. It was suspected by ${accuser}` : '')
+	return (processEnded ? 'its process has ended' : 'it went silent')
+		+ (accuser ? `. It was suspected by ${shorten(accuser)}` : '')
 		+ (suspectedMillis ? ` for ${duration(suspectedMillis)}` : '')
 		+ (confirmations ? `, and ${count(confirmations, 'other')} confirmed it` : '');
 }
@@ -250,8 +274,11 @@ function ownFigure({ phase }, { localHealth, warnings }) {
 
 /** Returns the services, and how many members run each of their versions, the newest first. */
 export function services({ members }) {
-	const groups = (list, key) => [...Map.groupBy(list, ({ metadata }) => metadata[key] ?? '')]
-		.sort(([a], [b]) => byName(a, b));
+	const groups = (all, key) => {
+		const found = new Map(all.map(({ metadata }) => [metadata[key] ?? '', []]));
+		all.forEach((member) => found.get(member.metadata[key] ?? '').push(member));
+		return [...found].sort(([a], [b]) => byName(a, b));
+	};
 	return groups(members.filter((member) => member.state === 'ALIVE' && serviceOf(member)), 'gossip.service')
 		.map(([name, all]) => ({ name, size: all.length,
 			versions: groups(all, 'version').reverse().map(([version, some]) => [version, some.length]) }));

@@ -11,23 +11,44 @@ const MARGIN = 24;
 /** A member that was heard within this time sends gossip right now. */
 const FRESH_MILLIS = 2000;
 
-export function ring({ members, views }, { width, height }, marked) {
+/** The widths and heights of the cards, of which the first that fits is taken. */
+const CARDS = [[244, 84], [244, 66], [186, 66], [168, 58], [150, 58]];
+
+/** Returns the ring, or nothing if its cards would cover each other or the middle. */
+export function ring(cluster, box, marked) {
+	const size = cluster.members.length;
+	for (const [w, h] of CARDS.slice(box.width < 600 ? 4 : size > 8 ? 3 : size > 5 ? 2 : 0)) {
+		const { places, centre } = arrange(cluster.members, box, w, h);
+		const all = size > 1 ? [...places, { ...centre, w: 2 * HUB, h: 2 * HUB }] : places;
+		if (size < 2 || all.every((a, i) => all.slice(0, i).every((b) => !overlaps(a, b)))) {
+			return draw(cluster.views, places, centre, box, marked);
+		}
+	}
+	return undefined;
+}
+
+const overlaps = (a, b) => Math.abs(a.x - b.x) < (a.w + b.w) / 2 + 4 && Math.abs(a.y - b.y) < (a.h + b.h) / 2 + 4;
+
+function arrange(members, { width, height }, w, h) {
 	const size = members.length;
 	const isNarrow = width < 600;
-	const [w, h] = isNarrow ? [150, 58] : size > 8 ? [168, 58] : size > 5 ? [186, 66] : [244, 84];
 	// The ring begins at the top. Two members stand side by side, but a phone has no room beside the hub.
-	const isRow = size === 1 || (size === 2 && !isNarrow);
+	const isRow = size < 2 || (size === 2 && !isNarrow);
 	const first = isRow ? -Math.PI : isNarrow && size === 4 ? -0.75 * Math.PI : -Math.PI / 2;
 	const angles = members.map((_, i) => first + 2 * Math.PI * i / size);
-	const reach = (Math.min(width, height * 2.3) - w) / 2 - MARGIN;
+	const reach = (Math.min(width, Math.max(height * 2.3, 760)) - w) / 2 - MARGIN;
 	const right = Math.max(0.1, ...angles.map((angle) => Math.abs(Math.cos(angle))));
 	const top = Math.min(...angles.map(Math.sin));
 	const bottom = Math.max(...angles.map(Math.sin));
-	const at = (x, y) => ({ x: size === 1 ? width / 2 : width / 2 + x * reach / right,
+	const at = (x, y) => ({ x: size < 2 ? width / 2 : width / 2 + x * reach / right,
 		y: isRow ? height / 2 : MARGIN + h / 2 + (y - top) * (height - h - 2 * MARGIN) / (bottom - top) });
-	const centre = at(0, 0);
-	const places = members.map((member, i) => ({ member, w, h, ...at(Math.cos(angles[i]), Math.sin(angles[i])) }));
-	const hubs = size === 1 ? [] : place(views, places, centre);
+	return { centre: at(0, 0),
+		places: members.map((member, i) => ({ member, w, h, ...at(Math.cos(angles[i]), Math.sin(angles[i])) })) };
+}
+
+function draw(views, places, centre, { width, height }, marked) {
+	const size = places.length;
+	const hubs = size < 2 ? [] : place(views, places, centre);
 	const of = new Map(places.map((each) => [each.member.name, each]));
 	return { places, height, parts: [
 		svg('rect', { class: 'field', width, height, rx: 12 }),

@@ -2,15 +2,10 @@
 
 import { svg, symbol } from './dom.js';
 import { look } from './model.js';
+import { fit, widthOf } from './text.js';
 import { ago, span } from './words.js';
 
 export const round = (value) => Math.round(value * 10) / 10;
-
-/** Returns text that fits into a width. Long names lose their middle, because they often differ only at the end. */
-export function fit(text, width, size = 7.4) {
-	const half = Math.max((width / size - 1) / 2, 1);
-	return text.length * size <= width ? text : `${text.slice(0, half)}…${text.slice(-half)}`;
-}
 
 /** Returns the point at a distance from one point on the way to another. */
 export function toward(from, to, distance) {
@@ -56,19 +51,19 @@ export function card({ member, x, y, w, h }, more, marked) {
 		suspect: `silent for ${span(Math.max(since, 1000))}` }[state] ?? `${state} ${ago(since)}`;
 	const size = Math.min(h * 0.1 + 10, w / 11.5);
 	const isHigh = h > 46;
-	const isLong = member.name.length * size * 0.66 > w - h * 0.32 - size * 1.9 - 6;
+	const isLong = widthOf(member.name, size, true) > w - h * 0.32 - size * 1.9 - 6;
 	// A long name takes two lines, and most of the symbol's room.
 	const mark = isHigh && !isLong ? size * 2.1 : size * 1.3;
 	const box = { x: x - w / 2, y: y - h / 2, width: w, height: h, rx: 10 };
 	const left = box.x + (isLong ? mark + 12 : h * 0.32 + size * 1.9);
 	const room = box.x + w - left - 6;
 	const [first, second] = isLong && h > 32 ? parts(member) : [member.name];
-	const font = Math.max(Math.min(size, room / first.length / 0.66), 11);
+	const font = Math.max(Math.min(size, room / widthOf(first, 1, true)), 11);
 	const both = [what, !member.name.includes(more) && more].filter(Boolean).join(' · ');
-	const note = isHigh && (what && both.length * 7.4 > room ? what : both);
-	const small = (text) => Math.max(Math.min(13, room / text.length / 0.6), 10);
-	const lines = [['name', fit(first, room + 1, font * 0.66), font],
-		...[second, note].filter(Boolean).map((text) => ['note', fit(text, room + 1, small(text) * 0.6), small(text)])];
+	const note = isHigh && (what && widthOf(both) > room ? what : both);
+	const small = (text) => Math.max(Math.min(13, room / widthOf(text, 1)), 10);
+	const lines = [['name', fit(first, room + 1, font, true), font],
+		...[second, note].filter(Boolean).map((text) => ['note', fit(text, room + 1, small(text)), small(text)])];
 	const step = Math.min(size + 3, (h - 6) / lines.length);
 	return svg('g', { class: `card ${sign} ${marked.found && !marked.found.has(member) ? 'faint' : ''}` },
 		state === 'suspect' && svg('rect', { class: 'alarm', ...box }),

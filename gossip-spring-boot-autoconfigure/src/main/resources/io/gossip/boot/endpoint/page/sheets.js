@@ -2,8 +2,8 @@
 
 import { html, icon } from './dom.js';
 import { byName, hasFailed, isOverdue, needsAttention } from './model.js';
-import { fit } from './shapes.js';
 import { opener } from './side.js';
+import { fit } from './text.js';
 import { ago, count, digits, duration, span } from './words.js';
 
 /** Returns a table. Each cell knows its column, because a narrow window shows the cells one below the other. */
@@ -18,15 +18,25 @@ const status = (text, isProblem, title) => html('span', { class: isProblem && 'p
 const dim = (text) => html('span', { class: 'dim' }, text);
 
 /** Returns the scheduled jobs of this node's service, worst first. */
-export function jobs({ jobs: all, named, now }) {
+export function jobs(cluster) {
+	const { jobs: all, named, now } = cluster;
 	const rank = (job) => (needsAttention(job) ? 0 : job.pause ? 1 : 2);
 	return sheet([...all].sort((a, b) => rank(a) - rank(b) || byName(a.name, b.name)), {
 		Job: ({ name }) => html('b', {}, name.split(/(?<=\.)/).map((part) => [part, html('wbr', {})])),
-		Owner: ({ owner, awaitsInitialDelay, pause }) => (owner ? opener(owner, named) : pause ? dim('–')
-			: awaitsInitialDelay ? dim('waits for its initial delay') : status('has no owner', true)),
+		Owner: (job) => (job.owner ? opener(job.owner, named) : job.pause ? dim('–')
+			: job.awaitsInitialDelay ? dim('waits for its initial delay') : withoutOwner(job, cluster)),
 		'Last run': (job) => (job.lastRun ? lastRun(job, now) : dim('has not run yet')),
 		'Next run': (job) => [nextRun(job, now), job.schedule && html('small', {}, job.schedule)]
 	});
+}
+
+/** A node that has just started is no cause for alarm, because it has yet to learn who else could run the job. */
+function withoutOwner(job, { node, members, ownership: { ineligibleReason: reason } }) {
+	const isStarting = node.phase === 'JOINING' || reason?.startsWith('it is waiting')
+		|| members.some(({ isSelf, availability }) => isSelf && availability === 'STARTING');
+	return [isStarting && !isOverdue(job) ? dim('not decided yet') : status('has no owner', true),
+		(reason || isStarting) && html('small', {}, `This node ${(reason ?? 'it is joining').replace(/^it /, '')
+			.replace(/^fewer/, 'waits, because fewer')}`)];
 }
 
 /** Names the instance if the run has failed or it is not the owner, because that is where to look for the log. */

@@ -1,14 +1,20 @@
 // Shows what happened, or everything about one member.
 
 import { button, html, icon, svg } from './dom.js';
-import { hasFailed, isOverdue, look, services, STATES } from './model.js';
+import { hasFailed, isOverdue, labelsOf, look, services, STATES } from './model.js';
 import { story } from './story.js';
-import { ago, count, digits, span } from './words.js';
+import { shorten } from './text.js';
+import { ago, clock, count, digits, span } from './words.js';
 
 const HOST_AND_PORT = /^([a-z\d][a-z\d.-]{0,252}|\[[a-f\d:]{2,39}\]):[1-9]\d{0,4}$/i;
 
 /** The most services, and the most versions of each, that are listed. */
 const MAX_LISTED = 9;
+
+/** The library's own labels that tell people something. The state and the calls of a member cover the others. */
+const LIBRARY_LABELS = { 'gossip.service': 'service', 'gossip.started': 'started', 'gossip.http.host': 'HTTP host',
+	'gossip.http.port': 'HTTP port', 'gossip.management.port': 'Actuator port', 'gossip.grpc.port': 'gRPC port',
+	'gossip.rsocket.port': 'RSocket port' };
 
 /**
  * Returns a link to this page on another member, or nothing if that member names no host and port that have the form
@@ -19,14 +25,14 @@ function linkTo({ metadata, address }, text) {
 	const managementPort = metadata['gossip.management.port'];
 	const place = `${host}:${managementPort ?? metadata['gossip.http.port']}`;
 	const isSecure = managementPort ? location.protocol === 'https:' : metadata['gossip.http.secure'] === 'true';
-	const href = `http${isSecure ? 's' : ''}://${place}${location.pathname}`;
+	const href = `http${isSecure ? 's' : ''}://${place}${location.pathname}${location.hash}`;
 	return HOST_AND_PORT.test(place) && html('a', { href, rel: 'noreferrer' }, text);
 }
 
 /** Returns links to the pages of some members, for when this node does not answer. */
 export function others(cluster) {
 	const links = cluster.members.filter((member) => !member.isSelf && member.state === 'ALIVE').slice(0, 30)
-		.map((member) => linkTo(member, member.name)).filter(Boolean).slice(0, 3);
+		.map((member) => linkTo(member, shorten(member.name))).filter(Boolean).slice(0, 3);
 	return links.length > 0 && [' Ask another: ', links.map((link, i) => [i > 0 && ', ', link]), '.'];
 }
 
@@ -65,13 +71,17 @@ const owners = ({ ownership: { keys, ineligibleReason }, named }) => keys.length
 	html('ul', {}, keys.map(({ key, owner }) => html('li', {}, html('div', {}, key), ownedBy(owner, named))))
 ];
 
+/** Returns an age, and the time by which to find the event in a log. */
+const when = (millis, now) => html('time', { title: new Date(millis).toISOString() }, ago(now - millis),
+	html('small', {}, clock(millis, now)));
+
 /** Returns who set the cluster values that changed last. */
-const values = ({ values, time }) => values.length > 0 && [
+const values = ({ values, now }) => values.length > 0 && [
 	html('h2', {}, 'Who set what'),
 	html('ul', {}, values.slice(0, MAX_LISTED).map((value) => html('li', {},
 		html('div', {}, html('b', {}, value.key), ` = ${value.value}`,
 			html('small', {}, `set by ${value.user ? `${value.user} on ` : ''}${value.writer}`)),
-		html('time', { title: value.time }, ago(Date.parse(time) - Date.parse(value.time))))))
+		when(Date.parse(value.time), now))))
 ];
 
 /** Returns a service as a bar with a part for each version. The names open a search. */
@@ -94,9 +104,9 @@ function running({ name, versions, size }) {
 
 function lines(cluster, events) {
 	const all = story(cluster, events).map(({ symbol, id, who, what, why, at }) => html('li', {}, icon(symbol),
-		html('div', {}, id ? button({ 'data-open': id }, who) : html('b', {}, who), ` ${what}`,
-			why && html('small', {}, why)),
-		html('time', {}, ago(cluster.now - at))));
+		html('div', {}, when(at, cluster.now),
+			id ? button({ 'data-open': id, title: who }, shorten(who, 64)) : html('b', {}, who), ` ${what}`,
+			why && html('small', {}, why))));
 	return all.length ? html('ul', {}, all) : html('p', { class: 'dim' }, 'Nothing since this node started');
 }
 
@@ -112,20 +122,23 @@ function calls(member) {
 
 /** Returns everything about one member, with its history. */
 export function details(cluster, member) {
-	const { state, sinceMillis, accusers, heard, zone, address, incarnation, id, metadata } = member;
+	const { state, sinceMillis, accusers, heard, zone, address, incarnation, id, metadata, isStale } = member;
 	const facts = {
-		state: [icon(state.toLowerCase(), 14), ` ${STATES[state]} for ${span(sinceMillis ?? 0)}`],
-		calls: calls(member),
+		state: [icon(state.toLowerCase(), 14),
+			isStale ? ` was ${STATES[state]}` : ` ${STATES[state]} for ${span(sinceMillis ?? 0)}`],
+		calls: !isStale && calls(member),
 		'suspected by': accusers.length > 0 && accusers.map((name, i) => [i > 0 && ', ', opener(name, cluster.named)]),
-		view: heard && (heard.isOther ? `${heard.view}, not ${cluster.viewHash} as here` : 'the same as on this node'),
+		view: !isStale && heard && (heard.isOther ? `${heard.view}, not ${cluster.viewHash} as here` : 'the same as on this node'),
 		heard: heard && ago(heard.millis), zone, address, incarnation: String(incarnation)
 	};
+	const labels = [...Object.entries(LIBRARY_LABELS).map(([key, name]) => [name, metadata[key]]),
+		...labelsOf(member).map(([key, value]) => [key, value || html('span', { class: 'dim' }, '(empty)')])];
 	return [
-		button({ 'data-open': '' }, '← What happened'),
-		html('h2', { class: 'title' }, member.name),
+		button({ 'data-open': '', 'data-member': id }, '← What happened'),
+		html('h2', { class: 'title', tabindex: -1, 'data-member': id }, member.name),
 		html('p', {}, member.isSelf ? 'You see the cluster through its eyes'
 			: linkTo(member, 'See the cluster through its eyes')),
-		html('dl', {}, [...Object.entries(facts), ...Object.entries(metadata), ['id', id]].filter(([, value]) => value)
+		html('dl', {}, [...Object.entries(facts), ...labels, ['id', id]].filter(([, value]) => value)
 			.map(([name, value]) => html('div', {}, html('dt', {}, name), html('dd', {}, value)))),
 		html('h2', {}, 'Its history'),
 		lines(cluster, cluster.events.filter((event) => event.id === id && !event.kind.startsWith('Zone')))

@@ -1,6 +1,6 @@
 // Turns single events into a story: events that belong together become one line.
 
-import { cause, REASONS, where } from './model.js';
+import { cause, changeOf, REASONS, where } from './model.js';
 import { count, list } from './words.js';
 
 /** A member that comes back within this time after it left has restarted. */
@@ -18,9 +18,11 @@ const KINDS = {
 	Joined: ['joined', 'joined'],
 	back: ['joined', 'is back', 'are back'],
 	restart: ['joined', 'restarted'],
+	rejoin: ['joined', 'rejoined'],
+	found: ['alive'],
 	ready: ['alive', 'is ready', 'are ready'],
 	...Object.fromEntries(Object.entries(REASONS)
-		.map(([reason, [symbol, , ...words]]) => [reason.toLowerCase().replaceAll('_', '-'), [symbol, ...words]])),
+		.map(([reason, [symbol, , ...words]]) => [changeOf(reason), [symbol, ...words]])),
 	unregistered: ['idle', 'has deregistered', 'have deregistered'],
 	address: ['alive', 'has moved', 'have moved'],
 	certificate: ['alive', 'presented its certificate', 'presented their certificates'],
@@ -42,8 +44,8 @@ export function entries(events) {
 	const found = new Set();
 	for (const event of [...events].reverse()) {
 		const isZone = event.kind.startsWith('Zone');
-		const entry = { kind: event.kind === 'Updated' ? event.change : event.kind, at: Date.parse(event.time), event,
-			subject: isZone ? event.change : event.member };
+		const entry = { kind: (['Updated', 'Joined'].includes(event.kind) && event.change) || event.kind, event,
+			at: Date.parse(event.time), subject: isZone ? event.change : event.member };
 		if (isInternal(event)) {
 			continue;
 		}
@@ -52,9 +54,9 @@ export function entries(events) {
 			|| (before?.kind === 'not-ready' && entry.kind === 'draining' && entry.at - before.at < GAP_MILLIS)) {
 			found.delete(before);
 		}
-		else if (['Failed', 'Left'].includes(before?.kind) && entry.kind === 'Joined') {
+		else if (['Failed', 'Left'].includes(before?.kind) && event.kind === 'Joined') {
 			const isRestart = before.kind === 'Left' && entry.at - before.at < RESTART_MILLIS;
-			entry.kind = isRestart ? 'restart' : 'back';
+			entry.kind = entry.kind === 'rejoin' ? 'rejoin' : isRestart ? 'restart' : 'back';
 			if (isRestart) {
 				found.delete(before);
 			}
@@ -95,6 +97,10 @@ function line(cluster, group) {
 	const [, one, many = one] = KINDS[kind];
 	const names = [...new Set(group.map((entry) => entry.subject))].sort();
 	const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
+	if (kind === 'found') {
+		return { symbol, at, who: 'This node', what: `${arrival(cluster, at)}found ${count(names.length, 'member')}`,
+			why: list(names) + where(members) };
+	}
 	if (names.length === 1) {
 		return { symbol, at, who: names[0], id: members[0]?.id, what: one, why: explain(kind, event) };
 	}
@@ -103,6 +109,15 @@ function line(cluster, group) {
 		why += event.processEnded ? ': their processes have ended' : ': they went silent';
 	}
 	return { symbol, at, who: count(names.length, kind.startsWith('Zone') ? 'zone' : 'member'), what: many, why };
+}
+
+/** Returns how this node came to find members that were there before it. */
+function arrival({ members }, at) {
+	const metadata = members.find(({ isSelf }) => isSelf)?.metadata ?? {};
+	if (at - Date.parse(metadata['gossip.started']) > RESTART_MILLIS) {
+		return '';
+	}
+	return at >= Date.parse(metadata['gossip.rejoined']) ? 'rejoined and ' : 'started and ';
 }
 
 function explain(kind, event) {

@@ -2,20 +2,26 @@
 
 import { button, html, icon } from './dom.js';
 import { byName, look, serviceOf } from './model.js';
+import { shorten } from './text.js';
 import { ago, digits } from './words.js';
 
 /** Rows are added while people scroll, because thousands at once would be slow. */
 export const ROWS = 100;
 
+/** Returns a column whose long texts are shortened. The details of the member have them in full. */
+const brief = (text) => [text, (member) => html('span', { title: text(member) }, shorten(text(member), 24))];
+
 /** The columns: the text by which they are sorted, and what they show if that is something else. */
 const COLUMNS = {
-	State: [(member) => String(look(member).rank), (member) => [icon(look(member).symbol, 14), ` ${look(member).word}`]],
-	Name: [({ name }) => name, ({ id, name }) => button({ 'data-open': id }, name)],
-	Zone: [({ zone }) => zone],
+	State: [(member) => String(look(member).rank),
+		(member) => [icon(look(member).symbol, 14), member.isStale && ' was', ` ${look(member).word}`]],
+	Name: [({ name }) => name, ({ id, name }) => button({ 'data-open': id, title: name }, shorten(name, 64))],
+	Zone: brief(({ zone }) => zone),
 	Address: [({ address }) => address],
-	Since: [({ sinceMillis }) => String(sinceMillis ?? ''), ({ sinceMillis }) => ago(sinceMillis ?? 0)],
-	Service: [serviceOf],
-	Version: [({ metadata }) => metadata.version ?? '']
+	Since: [({ shownMillis }) => String(Math.round(shownMillis)),
+		({ shownMillis }) => (shownMillis === undefined ? '–' : ago(shownMillis))],
+	Service: brief(serviceOf),
+	Version: brief(({ metadata }) => metadata.version ?? '')
 };
 
 /** Returns the first rows of the members, sorted by a column. */
@@ -28,7 +34,6 @@ export function table(members, sort, rows, open) {
 				'aria-sort': name === sort && 'ascending' }, button({ 'data-sort': name }, name))))),
 			html('tbody', {}, sorted.map((member) => html('tr', { class: member.id === open && 'chosen' },
 				Object.values(COLUMNS).map(([text, cell = text]) => html('td', {}, cell(member))))))),
-		html('p', { class: 'dim' }, members.length > rows ? `${digits(members.length - rows)} more: scroll down`
-			: members.length ? '' : 'No member found')
+		html('p', { class: 'dim' }, members.length > rows && `${digits(members.length - rows)} more: scroll down`)
 	];
 }

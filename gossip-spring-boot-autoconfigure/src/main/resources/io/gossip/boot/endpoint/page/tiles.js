@@ -2,8 +2,12 @@
 
 import { svg, symbol } from './dom.js';
 import { look as lookOf } from './model.js';
-import { arrow, card, fit, round } from './shapes.js';
+import { arrow, card, round } from './shapes.js';
+import { fit, widthOf } from './text.js';
 import { digits, duration } from './words.js';
+
+/** The most members of a small cluster. */
+export const SMALL = 12;
 
 const GAP = 12;
 
@@ -17,14 +21,17 @@ const MAX_ZONES = 24;
 const MAX_ARROWS = 24;
 
 /** A tile shows a name if it has this width and height. */
-const NAMED = { w: 160, h: 42, highest: 72 };
+const NAMED = { w: 160, h: 42, lowest: 30, highest: 72 };
 
 const SQUARE = { smallest: 5, largest: 44, stretch: 1.2 };
 
 export function tiles(cluster, { width, height }, marked) {
 	const zones = merged(cluster.zones);
-	const room = width < 600 ? Math.max(height, 740) : height;
-	const { panels, cell, bottom } = pack(zones, width, room, true) ?? pack(zones, width, room, false);
+	// A small cluster stays in sight. For a larger one, a phone rather scrolls than leaves out the names.
+	const [room, lowest] = cluster.members.length <= SMALL ? [height, NAMED.lowest]
+		: [width < 600 ? 740 : height, NAMED.h];
+	const { panels, cell, bottom } = pack(zones, width, height, NAMED.h) ?? pack(zones, width, room, lowest)
+		?? pack(zones, width, height);
 	const [w, h] = cell.isNamed ? [cell.w - 10, cell.h - 8] : [cell.w * 0.84, cell.h * 0.84];
 	const places = panels.flatMap(({ zone, columns, x, y }) => zone.members.map((member, i) => ({ member, w, h,
 		x: x + PAD + (i % columns + 0.5) * cell.w, y: y + HEAD + (Math.floor(i / columns) + 0.5) * cell.h })));
@@ -45,8 +52,12 @@ function merged(zones) {
 		{ name: `${rest.length} more zones`, reachable: true, members: rest.flatMap((zone) => zone.members) }];
 }
 
-/** Places the zones side by side and below each other, so that the tiles become as large as possible. */
-function pack(zones, width, room, isNamed) {
+/**
+ * Places the zones side by side and below each other, so that the tiles become as large as possible. Given their lowest
+ * height, the tiles have names, and there may be no result.
+ */
+function pack(zones, width, room, lowest) {
+	const isNamed = lowest !== undefined;
 	let best;
 	for (let across = 1; across <= zones.length; across++) {
 		const w = (width - GAP * (across - 1)) / across;
@@ -66,7 +77,7 @@ function pack(zones, width, room, isNamed) {
 		const h = isNamed ? Math.min(highest(columns), NAMED.highest)
 			: Math.max(size, Math.min(highest(columns), size * SQUARE.stretch));
 		const score = isNamed ? h : size;
-		if (columns && (!isNamed || h >= NAMED.h) && (!best || score > best.score)) {
+		if (columns && (!isNamed || h >= lowest) && (!best || score > best.score)) {
 			best = { score, across, w, columns, cell: { isNamed, w: size, h },
 				heights: rows.map((each) => HEAD + PAD + Math.ceil(each / columns) * h) };
 		}
@@ -86,8 +97,8 @@ function drawPanel({ zone, x, y, w, h }) {
 	const size = (state) => zone.members.filter((member) => member.state === state).length;
 	const text = (look, at, value) => svg('text', { class: look, x: at, y: y + 20 }, value);
 	const bad = ['SUSPECT', 'FAILED'].filter(size);
-	const name = fit(zone.name || 'no zone', w - 2 * PAD - (zone.reachable ? 38 * (bad.length || 1) : 88), 8.4);
-	const left = x + PAD + 6 + name.length * 8.4;
+	const name = fit(zone.name || 'no zone', w - 2 * PAD - (zone.reachable ? 38 * (bad.length || 1) : 88), 13, true);
+	const left = x + PAD + 6 + widthOf(name, 13, true);
 	const isCounted = bad.length < 2 && left + 38 * (bad.length + 1) < x + w;
 	const next = (i) => left + 38 * (isCounted ? i + 1 : i);
 	return svg('g', { class: `panel ${zone.reachable ? '' : 'cut'}` },

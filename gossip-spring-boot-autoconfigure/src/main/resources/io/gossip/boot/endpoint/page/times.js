@@ -1,8 +1,8 @@
 // Draws the time line: a lane for each member of a small cluster, else for each zone.
 
 import { svg, symbol } from './dom.js';
-import { fit } from './shapes.js';
 import { entries, grouped } from './story.js';
+import { fit, widthOf } from './text.js';
 import { digits, span } from './words.js';
 
 const STEPS_SECONDS = [15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600];
@@ -21,16 +21,17 @@ function stepMillis(ages) {
 }
 
 /** Returns the time line as a picture of the given width. */
-export function times(cluster, width, isSmall) {
-	const all = entries(cluster.events).map((entry) => ({ ...entry, age: cluster.now - entry.at }));
+export function times(cluster, width, isSmall, most = MAX_LANES) {
+	const all = entries(cluster.events).filter(({ kind }) => kind !== 'found')
+		.map((entry) => ({ ...entry, age: cluster.now - entry.at }));
 	const step = stepMillis(all.map(({ age }) => age));
 	const shown = all.filter(({ age }) => age <= 4 * step);
 	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : cluster.named.get(event.member)?.zone);
-	const lanes = isSmall ? changed(cluster.members, shown)
-		: busiest(cluster.zones, shown.map(({ event }) => zoneOf(event)));
-	// If the names would leave too little room, each stands above its lane.
-	const names = Math.max(130, ...lanes.map(({ name }) => name.length * 7.4 + 8));
-	const [left, above] = names > width * 0.4 ? [26, 16] : [names, 0];
+	const lanes = isSmall ? busiest(changed(cluster.members, shown), shown.map(({ subject }) => subject), most)
+		: busiest(cluster.zones, shown.map(({ event }) => zoneOf(event)), most);
+	// If the names would leave too little room, they are shortened, or on a phone each stands above its lane.
+	const names = Math.max(130, ...lanes.map(({ name }) => widthOf(name) + 12));
+	const [left, above] = names > width * 0.4 && width < 600 ? [26, 16] : [Math.min(names, width * 0.4), 0];
 	const x = (age) => left + (width - left - 14) * Math.max(0, 1 - age / (4 * step));
 	const height = lanes.length * (LANE + above) + 26;
 	return svg('svg', { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img',
@@ -42,23 +43,23 @@ export function times(cluster, width, isSmall) {
 	]),
 	lanes.map((lane, i) => {
 		const y = (i + 1) * (LANE + above) - LANE / 2;
-		return [svg('text', { x: 0, y: y + 4 - above }, fit(lane.name || 'no zone', width)), isSmall
+		return [svg('text', { x: 0, y: y + 4 - above }, fit(lane.name || 'no zone', above ? width : left - 10)), isSmall
 			? life(cluster, lane, x, y) : marks(shown.filter(({ event }) => zoneOf(event) === lane.name), x, y)];
 	}));
 }
 
-/** Returns the zones that had the last events. If there is room, others follow. */
-function busiest(zones, names) {
+/** Returns the zones or members that had the last events. If there is room, others follow. */
+function busiest(lanes, names, most) {
 	const rank = ({ name }) => (names.includes(name) ? names.indexOf(name) : names.length);
-	const chosen = [...zones].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_LANES);
-	return zones.filter((zone) => chosen.includes(zone));
+	const chosen = [...lanes].sort((a, b) => rank(a) - rank(b)).slice(0, most);
+	return lanes.filter((lane) => chosen.includes(lane));
 }
 
 /** Returns all members of a tiny cluster, else those with an event, else this node. */
 function changed(members, shown) {
 	const ids = new Set(shown.map(({ event }) => event.id));
 	const found = members.filter(({ id }) => members.length < MAX_LANES || ids.has(id));
-	return (found.length ? found : members.filter((member) => member.isSelf)).slice(0, MAX_LANES);
+	return found.length ? found : members.filter((member) => member.isSelf);
 }
 
 /** Draws the states of one member: a bar for each, and a symbol at each change. */
@@ -74,8 +75,9 @@ function life({ events, now }, member, x, y) {
 		const at = x(now - Date.parse(event.time));
 		bars.push(bar(at));
 		from = at;
+		const isNews = event.change !== 'found' || state === 'failed';
 		state = STATE_AFTER[event.kind];
-		if (at > x(Infinity)) {
+		if (at > x(Infinity) && isNews) {
 			symbols.push(symbol(state === 'alive' ? 'joined' : state, 15, at, y));
 		}
 	}

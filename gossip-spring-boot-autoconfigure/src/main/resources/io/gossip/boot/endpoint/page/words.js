@@ -1,5 +1,7 @@
 // Writes numbers, times and lists as people say them.
 
+import { shorten } from './text.js';
+
 const number = new Intl.NumberFormat('en');
 
 /** Returns "1,991". */
@@ -27,9 +29,15 @@ export function span(millis, decimals = 0) {
 /** Returns "now" or "23 s ago". */
 export const ago = (millis) => (millis < 1500 ? 'now' : `${span(millis)} ago`);
 
+/** Returns "06:10:02 UTC", and before that the date unless it is today's. */
+export function clock(millis, now) {
+	const [time, today] = [millis, now].map((each) => new Date(each).toISOString());
+	return `${time.startsWith(today.slice(0, 10)) ? '' : `${time.slice(5, 10)} `}${time.slice(11, 19)} UTC`;
+}
+
 /** Returns "a", "a and b" or, beyond the most names that there is room for, "a, b and 7 more". */
 export function list(names, most = 3) {
 	const shown = names.slice(0, names.length > most ? Math.max(most - 1, 1) : -1);
 	const last = names.length > most ? `${digits(names.length - shown.length)} more` : names.at(-1);
-	return shown.length ? `${shown.join(', ')} and ${last}` : last;
+	return shown.length ? `${shown.map((name) => shorten(name)).join(', ')} and ${shorten(last)}` : shorten(last ?? '');
 }
