@@ -47,7 +47,7 @@ class GuaranteesTests {
 	}
 
 	@Tag("slow")
-	@PinnedSeeds("These seeds have found faults that depend on rare timing")
+	@PinnedSeeds("These seeds produce rare timings that expose faults")
 	@Test
 	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
 		theGuaranteesHoldThroughDeploymentsAndFaults(312);

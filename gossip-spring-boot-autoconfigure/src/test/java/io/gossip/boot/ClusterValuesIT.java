@@ -34,7 +34,7 @@ class ClusterValuesIT {
 
 	private static final String KEY = "--gossip.security.key=" + TestKeys.KEY;
 
-	/** A setting that once turned values into properties. It must have no effect. */
+	/** No setting turns values into properties, so this one must have no effect. */
 	private static final String PREFIX = "--gossip.values.property-prefixes=checkout";
 
 	@Test

@@ -39,9 +39,7 @@ class SoakTests {
 		aSmallClusterRecoversFromRandomFaults(seed);
 	}
 
-	/**
-	 * These seeds once failed: a sign of life extended suspicions in an unreachable zone.
-	 */
+	/** A sign of life must not extend the suspicions in an unreachable zone. */
 	@PinnedSeeds("A regression")
 	@ParameterizedTest
 	@ValueSource(longs = { 72, 98 })
@@ -57,8 +55,8 @@ class SoakTests {
 	}
 
 	/**
-	 * Seed 2025 once failed: a suspicion that ended while its zone was unreachable kept a
-	 * node busy forever.
+	 * With this seed, a suspicion ends while its zone is unreachable, which must not keep
+	 * a node busy forever.
 	 */
 	@PinnedSeeds("A regression")
 	@Tag("scale")
