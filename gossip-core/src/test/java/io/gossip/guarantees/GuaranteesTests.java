@@ -49,7 +49,7 @@ class GuaranteesTests {
 	@Tag("slow")
 	@PinnedSeeds("These seeds produce rare timings that expose faults")
 	@Test
-	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
+	void theGuaranteesHoldWithThePinnedSeeds() {
 		theGuaranteesHoldThroughDeploymentsAndFaults(312);
 		theGuaranteesHoldThroughDeploymentsAndFaults(1320);
 		theGuaranteesHoldThroughDeploymentsAndFaults(1777);

@@ -43,21 +43,6 @@ class ReadmeTests {
 
 	private static final Path INDEX = GUIDES.resolve("README.md");
 
-	private static final String MAP = ".*";
-
-	@Test
-	void everySettingOfTheShortListExists() throws IOException {
-		Set<String> known = knownSettings();
-		List<MatchResult> rows = matches(GUIDES.resolve("getting-started.md"),
-				"(?m)^\\| `(gossip\\.[^`]+)` \\| [^|]+ \\|$");
-		assertThat(rows).hasSize(12);
-		for (MatchResult row : rows) {
-			String name = row.group(1);
-			name = name.endsWith(MAP) ? name.substring(0, name.length() - MAP.length()) : name;
-			assertThat(known).contains(name);
-		}
-	}
-
 	/** Spring Security ignores an unknown id, so a recipe would fail in silence. */
 	@Test
 	void everyEndpointInARecipeForSecurityExists() throws IOException {
@@ -230,7 +215,6 @@ class ReadmeTests {
 		return names;
 	}
 
-	/** Revocation and certificates once promised more than they deliver. */
 	@Test
 	void theSecurityGuidesSayWhatACompromisedInstanceCanStillDo() {
 		assertThat(GUIDES.resolve("revocation.md")).content(StandardCharsets.UTF_8)

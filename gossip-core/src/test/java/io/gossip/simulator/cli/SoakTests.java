@@ -43,7 +43,7 @@ class SoakTests {
 	@PinnedSeeds("A regression")
 	@ParameterizedTest
 	@ValueSource(longs = { 72, 98 })
-	void aClusterRecoversWithSeedsThatOnceFailed(long seed) {
+	void aClusterRecoversWithThePinnedSeeds(long seed) {
 		soak("soak", "--nodes", "50", "--zones", "3", "--seed", Long.toString(seed));
 	}
 
@@ -62,7 +62,7 @@ class SoakTests {
 	@Tag("scale")
 	@ParameterizedTest
 	@ValueSource(longs = 2025)
-	void aClusterRecoversWithALongerRunThatOnceFailed(long seed) {
+	void aClusterRecoversInAPinnedLongerRun(long seed) {
 		soak("soak", "--nodes", "50", "--zones", "3", "--duration", "3m", "--seed", Long.toString(seed));
 	}
 

@@ -11,6 +11,7 @@ import io.gossip.Topic;
 
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
  * Code blocks of the documents about members and topics. The build puts each block in
@@ -19,9 +20,13 @@ import org.springframework.context.event.EventListener;
 @Configuration(proxyBeanMethods = false)
 class Messages {
 
-	void tell(Topic<Price> prices, Member member) {
-		// docs: prices.send(
+	private final Topic<Price> prices;
+
+	Messages(Topic<Price> prices) {
+		this.prices = prices;
 	}
+
+	// docs: prices.send(
 
 	void tellAll(Topic<Price> prices, List<Price> allPrices) {
 		// docs: prices.publishAsync(

@@ -3,11 +3,14 @@ package orders;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
 
+import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.boot.JsonCodec;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -45,6 +48,14 @@ class OrdersApplicationTests {
 	}
 
 	// docs: MemberEvent.Failed(member
+
+	// docs: void resetFlags
+
+	@RepeatedTest(2)
+	void noFlagLeaksFromOneTestIntoTheNext(@Autowired ClusterValues values) {
+		assertThat(values.all()).isEmpty();
+		values.put("checkout.flow", "new");
+	}
 
 	@Nested
 	@SpringBootTest(properties = "gossip.enabled=false")

@@ -28,6 +28,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,9 +87,19 @@ class TwoInstancesTests {
 	}
 
 	@Test
-	@SuppressWarnings("unchecked")
+	void aMessageIsPublishedOnlyAfterTheCommit(CapturedOutput output) {
+		orders.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			orders.publishEvent(new Price("salt", 2));
+			orders.getBean(Messages.class).announce(new Price("salt", 1));
+		});
+		await(() -> output.getOut().contains("salt, cents=2") && output.getOut().contains("salt, cents=1"));
+		assertThat(output.getOut()).containsSubsequence("salt, cents=1", "salt, cents=2");
+	}
+
+	@Test
 	void aPublishedAndADirectMessageArriveAsTypedEvents(CapturedOutput output) {
-		orders.getBean(Messages.class).tell(orders.getBean(Topic.class), member("quotes"));
+		orders.publishEvent(new Price("tea", 350));
+		orders.getBean(Messages.class).tell(member("quotes"), new Price("rice", 120));
 		await(() -> output.getOut().contains("Price[item=tea, cents=350] from orders")
 				&& output.getOut().contains("Price[item=rice, cents=120] from orders"));
 	}

@@ -27,6 +27,8 @@ class Orders {
 	}
 
 	@PostMapping("/price")
-	// docs: @CacheEvict
+	@CacheEvict(cacheNames = "prices", key = "#item")
+	public void changePrice(String item, int cents) {
+	}
 
 }
