@@ -20,6 +20,11 @@ final class Fills {
 	private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
+	 * The misses of a key within this time expire together, which bounds their memory.
+	 */
+	private static final long GROUP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
 	 * How many loads a thread is in. It is no type of ours, which a pool would retain.
 	 */
 	private static final ThreadLocal<int[]> DEPTH = ThreadLocal.withInitial(() -> new int[1]);
@@ -61,17 +66,26 @@ final class Fills {
 	/** Records a direct miss, and returns its time. */
 	synchronized long onMiss(Object key) {
 		long nowNanos = this.clock.getAsLong();
-		Misses misses = this.unanswered.computeIfAbsent(new MissedKey(key, key.hashCode()), (absent) -> new Misses());
-		if (misses.count == 0 || nowNanos - misses.firstNanos > MAX_AGE_NANOS) {
-			misses.count = 0;
-			misses.firstNanos = nowNanos;
+		MissedKey missed = new MissedKey(key, key.hashCode());
+		Misses latest = this.unanswered.get(missed);
+		if (latest == null || nowNanos - latest.firstNanos > GROUP_NANOS) {
+			latest = new Misses(nowNanos, withoutExpired(latest));
+			this.unanswered.put(missed, latest);
 		}
-		misses.count++;
-		misses.lastNanos = nowNanos;
+		latest.count++;
+		latest.lastNanos = nowNanos;
 		if (this.unanswered.size() > Loads.MAX_LOADS) {
 			this.unanswered.remove(this.unanswered.keySet().iterator().next());
 		}
 		return nowNanos;
+	}
+
+	private @Nullable Misses withoutExpired(@Nullable Misses misses) {
+		if (misses == null || !isRecent(misses.lastNanos)) {
+			return null;
+		}
+		misses.earlier = withoutExpired(misses.earlier);
+		return misses;
 	}
 
 	boolean isRecent(long missedNanos) {
@@ -79,18 +93,22 @@ final class Fills {
 	}
 
 	synchronized boolean hasUnansweredMiss(Object key) {
-		return this.unanswered.containsKey(new MissedKey(key, key.hashCode()));
+		return withoutExpired(this.unanswered.get(new MissedKey(key, key.hashCode()))) != null;
 	}
 
-	/** Lets a put answer one miss of its key, and returns false if there is none. */
+	/**
+	 * Lets a put answer the latest miss of its key, so that one whose load has failed
+	 * expires. Returns false if there is none.
+	 */
 	synchronized boolean answerMiss(Object key) {
 		MissedKey missed = new MissedKey(key, key.hashCode());
 		Misses misses = this.unanswered.remove(missed);
 		if (misses == null || !isRecent(misses.lastNanos)) {
 			return false;
 		}
-		if (--misses.count > 0) {
-			this.unanswered.put(missed, misses);
+		Misses rest = (--misses.count > 0) ? misses : misses.earlier;
+		if (rest != null) {
+			this.unanswered.put(missed, rest);
 		}
 		return true;
 	}
@@ -115,11 +133,18 @@ final class Fills {
 
 	private static final class Misses {
 
+		private final long firstNanos;
+
+		private @Nullable Misses earlier;
+
 		private int count;
 
-		private long firstNanos;
-
 		private long lastNanos;
+
+		private Misses(long firstNanos, @Nullable Misses earlier) {
+			this.firstNanos = firstNanos;
+			this.earlier = earlier;
+		}
 
 	}
 

@@ -60,10 +60,13 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 		List<String> names = Stream.concat(properties.names().stream(), properties.crossService().stream())
 			.distinct()
 			.toList();
-		if (names.size() + Set.copyOf(properties.crossService()).size() > MAX_CACHES
-				|| names.stream().anyMatch(String::isBlank)) {
+		if (names.size() + Set.copyOf(properties.crossService()).size() > MAX_CACHES) {
 			throw new InvalidSettingException("cache.names", names, "must contain at most " + MAX_CACHES
-					+ " names together with gossip.cache.cross-service, whose names count twice, and no empty one");
+					+ " names together with gossip.cache.cross-service, whose names count twice");
+		}
+		if (names.stream().anyMatch(String::isBlank)) {
+			throw new InvalidSettingException("cache.names", names,
+					"must have no empty one. Look for a trailing comma, or a variable that is not set");
 		}
 		names.forEach((name) -> this.channels.put(name, new CacheChannel(node, this.service, name,
 				properties.crossService().contains(name), isClosing, isWarmingUp)));

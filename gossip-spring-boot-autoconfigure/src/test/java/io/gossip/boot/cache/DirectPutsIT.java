@@ -70,6 +70,19 @@ class DirectPutsIT {
 	}
 
 	@Test
+	void aMissThatExpiresDoesNotTakeALaterOneWithIt() {
+		this.one.retrieve("tea");
+		this.applications.run(29);
+		this.one.retrieve("tea");
+		this.one.evict("tea");
+		this.applications.run(2);
+		this.one.retrieve("tea");
+		this.one.put("tea", 2);
+		this.one.put("tea", 1);
+		assertThat(peek(this.one, "tea")).isNotEqualTo(1);
+	}
+
+	@Test
 	void aChangeInATransactionOutlastsAnotherThreadsAsynchronousLoad() {
 		assertThat(this.one.retrieve("tea")).isNull();
 		Caller.onAnotherThread(() -> this.transaction.executeWithoutResult((status) -> this.one.put("tea", 2)));
@@ -176,7 +189,7 @@ class DirectPutsIT {
 				.switchIfEmpty(Mono.<Cache.ValueWrapper>fromRunnable(put).subscribeOn(Schedulers.boundedElastic()))
 				.block();
 			case "two misses" -> {
-				if (cache.get("tea") == null && cache.get("tea") == null) {
+				if (Stream.generate(() -> cache.get("tea")).limit(2).allMatch(Objects::isNull)) {
 					Caller.onAnotherThread(put);
 					Caller.onAnotherThread(() -> cache.put("tea", 0));
 				}
