@@ -90,13 +90,13 @@ class ClusterValuesEndpoint {
 			return problem("The body must be a JSON object such as {\"value\": \"text\"}",
 					WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
-		return change(context, keyOf(path, key), value, !Boolean.TRUE.equals(force));
+		return change(context, path, key, value, !Boolean.TRUE.equals(force));
 	}
 
 	@DeleteOperation
 	public WebEndpointResponse<Map<String, String>> remove(SecurityContext context,
 			@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String key) {
-		return change(context, keyOf(path, key), null, /* isChecked= */ false);
+		return change(context, path, key, null, /* isChecked= */ false);
 	}
 
 	private static String keyOf(String[] path, @Nullable String key) {
@@ -108,8 +108,14 @@ class ClusterValuesEndpoint {
 		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)), status);
 	}
 
-	private WebEndpointResponse<Map<String, String>> change(SecurityContext context, String key, @Nullable String value,
-			boolean isChecked) {
+	private WebEndpointResponse<Map<String, String>> change(SecurityContext context, String[] path,
+			@Nullable String givenKey, @Nullable String value, boolean isChecked) {
+		String key = keyOf(path, givenKey);
+		if (givenKey != null && !givenKey.equals(key)) {
+			return problem(
+					"The path has the key '" + key + "', but \"key\" is '" + givenKey + "'. Give only one of them",
+					WebEndpointResponse.STATUS_BAD_REQUEST);
+		}
 		Principal principal = context.getPrincipal();
 		String user = (principal != null) ? principal.getName() : null;
 		ValueChange change;

@@ -3,6 +3,7 @@ package io.gossip.boot.endpoint;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -169,11 +171,22 @@ class GossipEndpoint {
 	 * or resumes a job.
 	 * @param job the name of the job
 	 * @param time the time that a run receives, in ISO 8601
+	 * @param member is refused, because ignoring it would make the wrong node leave
 	 */
 	@WriteOperation
-	public WebEndpointResponse<Object> change(SecurityContext context, Action action, @Nullable String job,
-			@Nullable String time) {
-		switch (action) {
+	public WebEndpointResponse<Object> change(SecurityContext context, @Nullable String action, @Nullable String job,
+			@Nullable String time, @Nullable String member) {
+		Action known = Arrays.stream(Action.values())
+			.filter((each) -> each.name().equalsIgnoreCase(String.valueOf(action).strip()))
+			.findAny()
+			.orElse(null);
+		if (known == null) {
+			return refusal("The body must have an \"action\": leave, rejoin, run, pause or resume");
+		}
+		if (member != null) {
+			return refusal("An action takes no member. To make one leave or rejoin, send the request to that instance");
+		}
+		switch (known) {
 			case LEAVE -> {
 				log(context, "this node to leave the cluster");
 				this.lifecycle.leave();
@@ -184,10 +197,15 @@ class GossipEndpoint {
 			}
 			case RUN, PAUSE, RESUME -> {
 				Principal principal = context.getPrincipal();
-				return this.jobs.perform(action, job, time, (principal != null) ? principal.getName() : null);
+				return this.jobs.perform(known, job, time, (principal != null) ? principal.getName() : null);
 			}
 		}
 		return new WebEndpointResponse<>(describeNode(this.node.cluster().view()));
+	}
+
+	private static WebEndpointResponse<Object> refusal(String problem) {
+		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)),
+				WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
 	private static void log(SecurityContext context, String request) {
