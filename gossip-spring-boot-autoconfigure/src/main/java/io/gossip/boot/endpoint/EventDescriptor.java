@@ -68,11 +68,11 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			processEnded = failed.processEnded();
 		}
 		else if (event instanceof MemberEvent.Updated updated) {
-			change = changeOf(updated);
+			change = changeOf(updated, time);
 			details = differences(updated.previous(), updated.member());
 		}
 		else if (event instanceof MemberEvent.Joined joined) {
-			change = arrivalOf(joined.member(), self);
+			change = arrivalOf(joined.member(), self, time);
 		}
 		else if (event instanceof NodeEvent.NameConflict conflict) {
 			change = "duplicate at " + conflict.duplicate();
@@ -94,26 +94,29 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 				Formats.viewHash(view.hash()));
 	}
 
-	private static @Nullable String arrivalOf(Member member, Member self) {
+	private static @Nullable String arrivalOf(Member member, Member self, Instant time) {
 		// The times are in ISO format, and rounded down to a second.
 		String started = member.metadata().get(ServiceMetadata.STARTED);
 		int order = (started != null) ? started.compareTo(self.metadata().getOrDefault(ServiceMetadata.STARTED, ""))
 				: 1;
-		if (order >= 0 && hasRejoined(member)) {
+		if (order >= 0 && hasRejoined(member, time)) {
 			return "rejoin";
 		}
 		return (order <= 0) ? "found" : null;
 	}
 
-	private static boolean hasRejoined(Member member) {
-		return member.metadata().containsKey(ServiceMetadata.REJOINED);
+	/** The label stays, so an old one says nothing about a return from a partition. */
+	private static boolean hasRejoined(Member member, Instant time) {
+		return member.metadata()
+			.getOrDefault(ServiceMetadata.REJOINED, "")
+			.compareTo(time.minusSeconds(60).toString()) > 0;
 	}
 
-	private static String changeOf(MemberEvent.Updated event) {
+	private static String changeOf(MemberEvent.Updated event, Instant time) {
 		Member before = event.previous();
 		Member after = event.member();
 		if (event.isRestart()) {
-			return hasRejoined(after) ? "rejoin" : "restart";
+			return hasRejoined(after, time) ? "rejoin" : "restart";
 		}
 		Availability availability = Availability.declaredBy(after);
 		Availability previous = Availability.declaredBy(before);

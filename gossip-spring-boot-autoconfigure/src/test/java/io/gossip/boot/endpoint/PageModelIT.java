@@ -75,13 +75,12 @@ class PageModelIT {
 	@Test
 	void theDetailsShowEmptyLabelsAndOfTheLibrarysOnlyThoseThatTheyName() {
 		assertThat(evaluate("""
-						const { details } = await import('./gossip/page/side.js');
-						Object.assign(answer.members[0].metadata, { canary: '', 'gossip.ownership': 'standby' });
-						const cluster = read(answer);
-						const parts = details(cluster, cluster.named.get('orders-1'));
+				const { details } = await import('./gossip/page/side.js');
+				Object.assign(answer.members[0].metadata, { canary: '', 'gossip.ownership': 'standby' });
+				const cluster = read(answer);
+				const parts = details(cluster, cluster.named.get('orders-1'));
 				return parts.find(({ tagName }) => tagName === 'DL').textContent;
-						""")).contains("canary(empty)", "serviceorders", "HTTP port8080")
-			.doesNotContain("gossip.", "standby");
+				""")).contains("canary(empty)", "serviceorders", "HTTP port8080").doesNotContain("gossip.", "standby");
 	}
 
 	@Test
