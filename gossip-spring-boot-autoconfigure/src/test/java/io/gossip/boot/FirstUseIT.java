@@ -90,7 +90,7 @@ class FirstUseIT {
 			Supplier.get                                    JOINED returns Flags.count=0.
 			Topic.(publish|send)                            STOPPED throws IllegalState.*ApplicationRunner.*
 			Topic.*Async                                    STOPPED fails with IllegalState.*ApplicationRunner.*
-			ClusterJobs.runNow                              STOPPED throws IllegalState.*not during its startup.*
+			ClusterJobs.(runNow|pause|resume)               STOPPED throws IllegalState.*not during its startup.*
 			ClusterJobs.runNowAsync                         STOPPED fails with IllegalState.*not during its startup.*
 			Ownership.(owns|runIfOwner)                     STOPPED returns false
 			Ownership.ownerOf                               STOPPED returns Optional.empty
@@ -115,7 +115,7 @@ class FirstUseIT {
 
 	/** Each parameter receives the first of these that has its type. */
 	private static final List<Object> ARGUMENTS = List.of(TEXT, 1, 0.5, Duration.ofMillis(100), OTHER, OTHER.id(),
-			MemberState.ALIVE, InstanceStatus.UP, Codec.string(), SharedGauge.of(TEXT, () -> 1),
+			MemberState.ALIVE, InstanceStatus.UP, Instant.EPOCH, Codec.string(), SharedGauge.of(TEXT, () -> 1),
 			(Runnable) Thread::onSpinWait, (Consumer<?>) Objects::requireNonNull, (Predicate<?>) Objects::nonNull,
 			(LongPredicate) (id) -> true, (Function<Instant, Instant>) (time) -> time.plusSeconds(60));
 
@@ -182,7 +182,7 @@ class FirstUseIT {
 
 		String make(ApplicationContext context) throws Exception {
 			Object target = RETURNED.getOrDefault(this.type, (beans) -> beans.getBean(this.type)).apply(context);
-			if (name().startsWith("ClusterJobs.runNow")) {
+			if (name().matches("ClusterJobs.(runNow.*|pause|resume)")) {
 				((ClusterJobs) target).scheduleAtFixedRate(TEXT, Duration.ofHours(1), Objects::requireNonNull);
 			}
 			Object[] arguments = Stream.of(this.method.getParameterTypes())

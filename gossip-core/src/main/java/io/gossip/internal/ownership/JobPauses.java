@@ -142,7 +142,9 @@ public final class JobPauses implements NodeJobs.Pauses {
 		String action = (isPaused ? "pause " : "resume ") + job;
 		Assignment assignment = this.work.assignment();
 		if (assignment == null) {
-			throw new IllegalStateException("Cannot " + action + ", because the node has not joined, or has left");
+			throw new IllegalStateException("Cannot " + action
+					+ ", because the node has not joined, or has left. Ask a running application, and not"
+					+ " during its startup");
 		}
 		if (isPaused) {
 			assignment.refuseEarlierVersion(job, action);
