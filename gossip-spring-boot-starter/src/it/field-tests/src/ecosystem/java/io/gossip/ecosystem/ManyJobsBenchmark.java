@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 @Tag("benchmark")
 class ManyJobsBenchmark {
 
-	private static final int ROUNDS = 101;
-
 	@Test
 	void compare() {
 		System.out.println("| | jobs | a scrape | allocated | an empty run |\n|---|---|---|---|---|");
@@ -44,12 +42,12 @@ class ManyJobsBenchmark {
 				node.cluster().jobs().scheduleAtFixedRate("job-" + i, Duration.ofDays(1), (time) -> runs.release());
 			}
 			runs.acquireUninterruptibly(jobs);
-			double scrapeMillis = medianMillis(registry::scrape);
+			double scrapeMillis = medianMillis(101, registry::scrape);
 			ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 			long before = threads.getCurrentThreadAllocatedBytes();
 			registry.scrape();
 			long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-			double runMillis = medianMillis(() -> {
+			double runMillis = medianMillis(2001, () -> {
 				node.cluster().jobs().runNow("job-0");
 				runs.acquireUninterruptibly();
 			});
@@ -58,12 +56,12 @@ class ManyJobsBenchmark {
 		}
 	}
 
-	private static double medianMillis(Runnable work) {
-		return LongStream.range(0, ROUNDS).map((round) -> {
+	private static double medianMillis(int rounds, Runnable work) {
+		return LongStream.range(0, rounds).map((round) -> {
 			long startNanos = System.nanoTime();
 			work.run();
 			return System.nanoTime() - startNanos;
-		}).sorted().toArray()[ROUNDS / 2] / 1e6;
+		}).sorted().toArray()[rounds / 2] / 1e6;
 	}
 
 }
