@@ -62,7 +62,7 @@ final class Announcements {
 		decisions.revocations().forEach((node, revocation) -> {
 			if (!this.announced.isRevoked(node)) {
 				LOGGER.warn("{} is revoked{}{}{}", node, revocation.by().isEmpty() ? "" : " by " + revocation.by(),
-						revocation.reason().isEmpty() ? "" : ": " + revocation.reason(), doubtAbout(node));
+						revocation.reason().isEmpty() ? "" : ": " + revocation.reason(), doubtAbout(revocation));
 				events.add(new RevocationEvent.Revoked(revocation, node.equals(this.self)));
 			}
 		});
@@ -81,14 +81,18 @@ final class Announcements {
 	}
 
 	/** Before its join, a node knows no members, and can only judge the spelling. */
-	private String doubtAbout(String name) {
+	private String doubtAbout(Revocation revocation) {
+		String name = revocation.node();
 		boolean isUnknown = !name.equals(this.self)
 				&& (this.node.phase() == NodePhase.JOINED || PUNCTUATION.matcher(name).find())
 				&& this.node.cluster().view().all().stream().noneMatch((each) -> each.member().name().equals(name));
-		return !isUnknown ? ""
-				: ". But no member that this node knows has the name '" + name
-						+ "'. The list has one line for each instance, and no comments: the name in its exact letter"
-						+ " case, optionally followed by a time, a person and a reason, all separated by tabs.";
+		if (!isUnknown) {
+			return "";
+		}
+		return ". But no member that this node knows has the name '" + name + "', in this letter case."
+				+ ((revocation.since() != null) ? ""
+						: " The list has one line for each instance, and no comments: the name, optionally followed"
+								+ " by a time, a person and a reason, all separated by tabs.");
 	}
 
 	private void tell(RevocationEvent event) {

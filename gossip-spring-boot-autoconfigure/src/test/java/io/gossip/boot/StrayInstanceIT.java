@@ -71,12 +71,13 @@ class StrayInstanceIT {
 		assertThat(output).contains("APPLICATION FAILED TO START", "Set the variable");
 	}
 
-	@Test
-	void onlyBlankSeedsStartOnALaptopButNotWithAKey() {
-		try (ConfigurableApplicationContext instance = run(Plain.class, "--gossip.seeds=${A:},${B:}")) {
+	@ParameterizedTest
+	@ValueSource(strings = { "${SEEDS:}", "${A:},${B:}" })
+	void onlyBlankSeedsStartOnALaptopButNotWithAKey(String seeds) {
+		try (ConfigurableApplicationContext instance = run(Plain.class, "--gossip.seeds=" + seeds)) {
 			assertThat(instance.isRunning()).isTrue();
 		}
-		assertThatException().isThrownBy(() -> run(Plain.class, KEY, "--gossip.seeds=${A:},${B:}"))
+		assertThatException().isThrownBy(() -> run(Plain.class, KEY, "--gossip.seeds=" + seeds))
 			.withStackTraceContaining("Set the variable");
 	}
 

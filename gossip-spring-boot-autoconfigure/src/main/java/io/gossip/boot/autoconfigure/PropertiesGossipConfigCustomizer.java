@@ -129,7 +129,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 					"must not be in quotes. Remove them, because an env file passes them on");
 		}
 		try {
-			return Path.of(text);
+			return text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
 		}
 		catch (InvalidPathException ex) {
 			throw new InvalidSettingException(setting.name(), "'" + text + "'",

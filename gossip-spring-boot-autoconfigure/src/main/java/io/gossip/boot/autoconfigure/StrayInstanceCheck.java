@@ -14,9 +14,14 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Fails the start of an instance that would work beside its cluster instead of in it. The
@@ -64,10 +69,10 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 		if (seeds == null || !this.node.lacksRemoteSeeds()) {
 			return;
 		}
-		boolean hasBlank = seeds.stream().anyMatch(String::isBlank);
-		if (Deployment.isCertain(this.environment) ? hasBlank || seeds.isEmpty()
-				: hasBlank && seeds.stream().allMatch(String::isBlank) && this.node.config().isEncrypted()
-						&& !TestIsolation.isActive(this.environment)) {
+		boolean isUnset = seeds.isEmpty() ? areSeedsOfAVariable() : seeds.stream().anyMatch(String::isBlank);
+		boolean hasOnlyAKey = seeds.stream().allMatch(String::isBlank) && this.node.config().isEncrypted()
+				&& !TestIsolation.isActive(this.environment);
+		if (isUnset && (hasOnlyAKey || Deployment.isCertain(this.environment))) {
 			this.node.halt();
 			throw new MissingRequirementException(
 					"The property gossip.seeds is empty or has an empty entry, and names no other host, so this"
@@ -75,6 +80,19 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 					"Set the variable that it refers to. If this is the only seed, let it name this host. If it"
 							+ " is not deployed, remove the property.");
 		}
+	}
+
+	/** An empty text that somebody has written is no mistake. */
+	private boolean areSeedsOfAVariable() {
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			ConfigurationProperty property = source
+				.getConfigurationProperty(ConfigurationPropertyName.of("gossip.seeds"));
+			if (property != null) {
+				return property.getValue().toString().contains("${")
+						|| source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+			}
+		}
+		return false;
 	}
 
 	/** Throws if the node has stopped with an error, from which it will not recover. */

@@ -1,6 +1,7 @@
 package io.gossip.boot.autoconfigure;
 
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.config.SeedProvider;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +32,15 @@ class LoneReplicaWarningIT {
 
 	private static boolean isWatched(ApplicationContext context) {
 		return LoneReplicaWarning.appliesTo(TestNode.node(context), context.getEnvironment());
+	}
+
+	@Test
+	void anEmptyEnvironmentVariableForTheSeedsFailsTheStart() {
+		this.deployed
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new SystemEnvironmentPropertySource("systemEnvironment", Map.of("GOSSIP_SEEDS", ""))))
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("Set the variable"));
 	}
 
 	@ParameterizedTest

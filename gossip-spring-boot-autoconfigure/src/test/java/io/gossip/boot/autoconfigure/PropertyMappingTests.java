@@ -98,6 +98,12 @@ class PropertyMappingTests {
 	}
 
 	@Test
+	void aTildeBeforeTheStateDirectoryIsTheHome() {
+		assertThat(config(Map.of("gossip.node.state-directory", "~/state")).get(Settings.STATE_DIRECTORY))
+			.isEqualTo(Path.of(System.getProperty("user.home"), "state"));
+	}
+
+	@Test
 	void aStateDirectoryIsTheSameWithATrailingSpaceOrCarriageReturnAndRefusedInQuotes() {
 		assertThat(List.of("/data ", "/data\r"))
 			.map((text) -> config(Map.of("gossip.node.state-directory", text)).get(Settings.STATE_DIRECTORY))
