@@ -19,6 +19,8 @@ final class Inbox {
 	/** Gossiped messages may overtake each other by this much. */
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+	private static final long MAX_RETRY_NANOS = 8 * RETRY_NANOS;
+
 	/** Messages that are known to exist are given up after this many vain fetches. */
 	private static final int MAX_FETCHES = 10;
 
@@ -51,6 +53,14 @@ final class Inbox {
 
 	/** The end of the running replay, at which the next one is due. */
 	private long replayEnd;
+
+	/** The first number of the latest fetch. */
+	private long fetchedFrom;
+
+	/**
+	 * Grows while the publisher answers more slowly than this, until the gap is closed.
+	 */
+	private long retryNanos = RETRY_NANOS;
 
 	/** The number of fetches since the last progress. */
 	private int fetches;
@@ -113,7 +123,13 @@ final class Inbox {
 	 * the messages get stuck.
 	 */
 	void onReplay(Control.Replay replay) {
-		this.isFetching = false;
+		if (replay.from() >= this.fetchedFrom) {
+			this.isFetching = false;
+		}
+		else {
+			// This answers a needless retry, which has made a slow publisher slower.
+			this.retryNanos = Math.min(2 * this.retryNanos, MAX_RETRY_NANOS);
+		}
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
 		this.known = Math.max(this.known, replay.to());
 		if (replay.isLost()) {
@@ -197,6 +213,7 @@ final class Inbox {
 	private void proceed(boolean mayFetchNow) {
 		deliverWhile(this.channel::hasRoom);
 		if (this.next >= this.known) {
+			this.retryNanos = RETRY_NANOS;
 			return;
 		}
 		if (mayFetchNow && !this.isFetching && this.next >= this.replayEnd && this.channel.hasRoom()) {
@@ -206,7 +223,7 @@ final class Inbox {
 			this.isTimerSet = true;
 			long before = this.next;
 			// The jitter keeps the subscribers of a large cluster from fetching at once.
-			this.scheduler.schedule(RETRY_NANOS + this.scheduler.random().nextLong(RETRY_NANOS / 2),
+			this.scheduler.schedule(this.retryNanos + this.scheduler.random().nextLong(RETRY_NANOS / 2),
 					() -> onTimer(before));
 		}
 	}
@@ -238,6 +255,7 @@ final class Inbox {
 	private void fetch() {
 		this.fetches++;
 		this.isFetching = true;
+		this.fetchedFrom = this.next;
 		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(),
 				this.next, this.sinceNanos, Math.max(this.next, this.known))
 			.encode());

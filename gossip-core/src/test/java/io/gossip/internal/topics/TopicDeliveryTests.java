@@ -411,6 +411,22 @@ class TopicDeliveryTests {
 			.isEqualTo(6000);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 300, 700, 1500 })
+	void aPublisherThatAnswersSlowlyIsNotAskedForEverythingSeveralTimes(int latencyMillis) {
+		start(2, 0, GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1)).build());
+		Cut cut = this.world.isolate(this.world.node(0));
+		numbers(1000).forEach((number) -> topic(1).publishAsync(number + " ".repeat(3000)));
+		run(20);
+		Counters counters = Counters.of(this.world.node(1).gossipNode().diagnostics());
+		long sentBefore = counters.get(Counter.MESSAGES_SENT);
+		this.world.linkFrom(this.world.node(1), LinkSettings.ofLatency(Duration.ofMillis(latencyMillis)));
+		cut.heal();
+		run(200);
+		assertThat(this.heard).isEqualTo(numbers(1000));
+		assertThat(counters.get(Counter.MESSAGES_SENT) - sentBefore).isBetween(1000L, 1200L);
+	}
+
 	@Test
 	void everyDirectMessageThatIsReportedAsSentReachesASlowListener() {
 		start(2, 0);
