@@ -3,10 +3,12 @@ package io.gossip.internal.transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.gossip.Codec;
+import io.gossip.MessagesMissed;
 import io.gossip.Topic;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
@@ -47,20 +49,29 @@ class DirectMemoryIT {
 	@Test
 	void aLargeBatchReachesAllSubscribersAndNobodyFails() {
 		AtomicInteger heard = new AtomicInteger();
+		List<MessagesMissed> missed = new CopyOnWriteArrayList<>();
 		try (TestNodes nodes = new TestNodes()) {
 			List<GossipNode> subscribers = new ArrayList<>();
 			for (int i = 0; i < SUBSCRIBERS; i++) {
 				GossipNode node = nodes.started(config("n" + i),
 						subscribers.stream().limit(1).toArray(GossipNode[]::new));
-				node.cluster().topic("prices", Codec.bytes()).subscribe((message) -> heard.incrementAndGet());
+				Topic<byte[]> topic = node.cluster().topic("prices", Codec.bytes());
+				topic.subscribe((message) -> heard.incrementAndGet());
+				topic.onMissed((event) -> {
+					if (event.cause() != MessagesMissed.Cause.JOINED) {
+						missed.add(event);
+					}
+				});
 				subscribers.add(node);
 			}
 			try (ChildProcess publisher = ChildProcess
-				.java("-XX:MaxDirectMemorySize=10M", DirectMemoryIT.class.getName(),
+				.java("-XX:MaxDirectMemorySize=10M", "-XX:TieredStopAtLevel=4", DirectMemoryIT.class.getName(),
 						TestNodes.addressOf(subscribers.get(0)).toString())
 				.start()) {
 				eventually("all messages", Duration.ofMinutes(2), Duration.ofMillis(50),
-						() -> heard.get() == SUBSCRIBERS * MESSAGES);
+						() -> heard.get() >= SUBSCRIBERS * MESSAGES || !missed.isEmpty() || !publisher.isAlive());
+				assertThat(heard).as("missed: %s, publisher: %s", missed, publisher.output())
+					.hasValue(SUBSCRIBERS * MESSAGES);
 				assertThat(subscribers).allMatch((node) -> node.diagnostics().status().failures() == 0);
 				assertThat(publisher.output()).doesNotContain("OutOf");
 			}
