@@ -16,7 +16,8 @@ import io.gossip.node.GossipNode;
 import io.gossip.testing.ChildProcess;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,14 +30,18 @@ class DirectMemoryIT {
 
 	private static final int MESSAGES = 1000;
 
-	private static GossipConfig.Builder config(String name) {
+	private static GossipConfig.Builder config(String name, boolean isEncrypted) {
 		return TestNodes.withDefaultDetection(TestNodes.patient("shop", name))
-			.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10));
+			.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10))
+			.set(Settings.ALLOW_UNENCRYPTED, !isEncrypted);
 	}
 
 	/** Joins the seed, and publishes one batch. */
-	public static void main(String[] seeds) throws Exception {
-		GossipNode node = GossipNode.builder().config(config("publisher").build()).seeds(seeds).start();
+	public static void main(String[] arguments) throws Exception {
+		GossipNode node = GossipNode.builder()
+			.config(config("publisher", Boolean.parseBoolean(arguments[1])).build())
+			.seeds(arguments[0])
+			.start();
 		Topic<byte[]> topic = node.cluster().topic("prices", Codec.bytes());
 		eventually("all members", () -> node.cluster().view().size() == SUBSCRIBERS + 1);
 		Stream.generate(() -> topic.publishAsync(new byte[3072]))
@@ -46,14 +51,15 @@ class DirectMemoryIT {
 		Thread.currentThread().join();
 	}
 
-	@Test
-	void aLargeBatchReachesAllSubscribersAndNobodyFails() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aLargeBatchReachesAllSubscribersAndNobodyFails(boolean isEncrypted) {
 		AtomicInteger heard = new AtomicInteger();
 		List<MessagesMissed> missed = new CopyOnWriteArrayList<>();
 		try (TestNodes nodes = new TestNodes()) {
 			List<GossipNode> subscribers = new ArrayList<>();
 			for (int i = 0; i < SUBSCRIBERS; i++) {
-				GossipNode node = nodes.started(config("n" + i),
+				GossipNode node = nodes.started(config("n" + i, isEncrypted),
 						subscribers.stream().limit(1).toArray(GossipNode[]::new));
 				Topic<byte[]> topic = node.cluster().topic("prices", Codec.bytes());
 				topic.subscribe((message) -> heard.incrementAndGet());
@@ -66,7 +72,7 @@ class DirectMemoryIT {
 			}
 			try (ChildProcess publisher = ChildProcess
 				.java("-XX:MaxDirectMemorySize=10M", "-XX:TieredStopAtLevel=4", DirectMemoryIT.class.getName(),
-						TestNodes.addressOf(subscribers.get(0)).toString())
+						TestNodes.addressOf(subscribers.get(0)).toString(), Boolean.toString(isEncrypted))
 				.start()) {
 				eventually("all messages", Duration.ofMinutes(2), Duration.ofMillis(50),
 						() -> heard.get() >= SUBSCRIBERS * MESSAGES || !missed.isEmpty() || !publisher.isAlive());
