@@ -85,9 +85,11 @@ class JerseyTests {
 
 	@Test
 	void theGuidesFilterChainTakesNoPostThatAnotherSiteCouldSend() throws Exception {
+		// Spring Boot's EndpointRequest needs an application path that begins with a slash.
 		ConfigurableApplicationContext shop = this.instances.join("shop", "--gossip.values.store=memory",
 				"--management.endpoint.gossipvalues.access=unrestricted", "--spring.profiles.active=documented-security",
-				"--spring.security.user.password=secret", "--spring.security.user.roles=CLUSTER_OPERATOR");
+				"--spring.security.user.password=secret", "--spring.security.user.roles=CLUSTER_OPERATOR",
+				"--spring.jersey.application-path=/api");
 		String value = "http://" + Instances.address(shop) + "/api/actuator/gossipvalues/a";
 		assertThat(status(asOperator(value + "?value=1").POST(HttpRequest.BodyPublishers.noBody()))).isIn(401, 403);
 		assertThat(Instances.cluster(shop).values().get("a")).isEmpty();
