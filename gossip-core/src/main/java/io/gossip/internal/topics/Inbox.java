@@ -19,10 +19,11 @@ final class Inbox {
 	/** Gossiped messages may overtake each other by this much. */
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-	private static final long MAX_RETRY_NANOS = 8 * RETRY_NANOS;
-
 	/** Messages that are known to exist are given up after this many vain fetches. */
 	private static final int MAX_FETCHES = 10;
+
+	/** Leaves a slow publisher time to answer one retry before that. */
+	private static final int MAX_SPACING = 6;
 
 	/** The size of a gap comes from a peer, and must not make a counter overflow. */
 	private static final long MAX_LOST = 1_000_000;
@@ -57,10 +58,8 @@ final class Inbox {
 	/** The first number of the latest fetch. */
 	private long fetchedFrom;
 
-	/**
-	 * Grows while the publisher answers more slowly than this, until the gap is closed.
-	 */
-	private long retryNanos = RETRY_NANOS;
+	/** Of this many retries, one is sent. It grows if the publisher proves slow. */
+	private int spacing = 1;
 
 	/** The number of fetches since the last progress. */
 	private int fetches;
@@ -128,7 +127,7 @@ final class Inbox {
 		}
 		else {
 			// This answers a needless retry, which has made a slow publisher slower.
-			this.retryNanos = Math.min(2 * this.retryNanos, MAX_RETRY_NANOS);
+			this.spacing = Math.min(2 * this.spacing, MAX_SPACING);
 		}
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
 		this.known = Math.max(this.known, replay.to());
@@ -213,7 +212,7 @@ final class Inbox {
 	private void proceed(boolean mayFetchNow) {
 		deliverWhile(this.channel::hasRoom);
 		if (this.next >= this.known) {
-			this.retryNanos = RETRY_NANOS;
+			this.spacing = 1;
 			return;
 		}
 		if (mayFetchNow && !this.isFetching && this.next >= this.replayEnd && this.channel.hasRoom()) {
@@ -223,7 +222,7 @@ final class Inbox {
 			this.isTimerSet = true;
 			long before = this.next;
 			// The jitter keeps the subscribers of a large cluster from fetching at once.
-			this.scheduler.schedule(this.retryNanos + this.scheduler.random().nextLong(RETRY_NANOS / 2),
+			this.scheduler.schedule(RETRY_NANOS + this.scheduler.random().nextLong(RETRY_NANOS / 2),
 					() -> onTimer(before));
 		}
 	}
@@ -236,7 +235,7 @@ final class Inbox {
 		if (this.next == nextBefore && this.next < this.known && !this.early.containsKey(this.next)
 				&& this.channel.hasRoom()) {
 			if (this.fetches < MAX_FETCHES) {
-				fetch();
+				retry();
 			}
 			else {
 				long number = this.early.isEmpty() ? this.known : this.early.firstKey();
@@ -250,6 +249,16 @@ final class Inbox {
 			}
 		}
 		proceed(/* mayFetchNow= */ false);
+	}
+
+	/** A retry that is left out counts too, so that a loss is reported no later. */
+	private void retry() {
+		if ((this.fetches + 1) % this.spacing == 0) {
+			fetch();
+		}
+		else {
+			this.fetches++;
+		}
 	}
 
 	private void fetch() {

@@ -424,7 +424,7 @@ class TopicDeliveryTests {
 		cut.heal();
 		run(200);
 		assertThat(this.heard).isEqualTo(numbers(1000));
-		assertThat(counters.get(Counter.MESSAGES_SENT) - sentBefore).isBetween(1000L, 1200L);
+		assertThat(counters.get(Counter.MESSAGES_SENT) - sentBefore).isBetween(1000L, 1400L);
 	}
 
 	@Test
