@@ -22,7 +22,7 @@ final class Inbox {
 	/** Messages that are known to exist are given up after this many vain fetches. */
 	private static final int MAX_FETCHES = 10;
 
-	/** Leaves a slow publisher time to answer one retry before that. */
+	/** Leaves a slow publisher time to answer a retry before the last. */
 	private static final int MAX_SPACING = 6;
 
 	/** The size of a gap comes from a peer, and must not make a counter overflow. */
@@ -253,11 +253,12 @@ final class Inbox {
 
 	/** A retry that is left out counts too, so that a loss is reported no later. */
 	private void retry() {
-		if ((this.fetches + 1) % this.spacing == 0) {
+		int attempt = this.fetches + 1;
+		if (attempt % this.spacing == 0 || attempt == MAX_FETCHES) {
 			fetch();
 		}
 		else {
-			this.fetches++;
+			this.fetches = attempt;
 		}
 	}
 
@@ -286,6 +287,7 @@ final class Inbox {
 	/** Stops fetching. */
 	void close() {
 		this.isClosed = true;
+		this.spacing = 1;
 		this.early.clear();
 		this.earlyBytes = 0;
 	}
