@@ -26,7 +26,10 @@ public final class TemporaryHome implements BeforeAllCallback, TestInstancePreCo
 
 	@Override
 	public void beforeAll(ExtensionContext context) throws IOException, IllegalAccessException {
-		renew();
+		// An instance for the whole class exists already, and may have started nodes.
+		if (context.getTestInstance().isEmpty()) {
+			renew();
+		}
 		// Static fields may start nodes, whose secret the tests of the class then need.
 		Class<?> type = context.getRequiredTestClass();
 		MethodHandles.privateLookupIn(type, MethodHandles.lookup()).ensureInitialized(type);
