@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param duration how long the last finished or abandoned run took
  * @param next the first scheduled time after {@code time}, or null if there is none or it
  * depends on the end of the run
- * @param details what instances of earlier versions neither write nor pass on
+ * @param details the optional part, which travels at the end of a report
  */
 public record JobRecord(String job, Stage stage, Instant time, int attempt, int crashes, int revision, String runner,
 		Instant started, Duration duration, @Nullable Instant next, Details details) {

@@ -82,24 +82,6 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 		return present().filter((rival) -> rival.member.equals(member)).map(Rival::statement).findFirst().orElse(null);
 	}
 
-	/** Returns an instance that declares a job, but can honor no pause or given time. */
-	@Nullable Member findEarlierVersion(Key job) {
-		return present().filter((rival) -> rival.statement.isOfEarlierVersion(job))
-			.map(Rival::member)
-			.findFirst()
-			.orElse(null);
-	}
-
-	/** Throws an {@link IllegalStateException} if there is such an instance. */
-	void refuseEarlierVersion(Key job, String action) {
-		Member earlier = findEarlierVersion(job);
-		if (earlier != null) {
-			throw new IllegalStateException("Cannot " + action + ", because " + earlier.name()
-					+ " declares it with an earlier version of the library, which cannot honor that. Upgrade or"
-					+ " stop that instance");
-		}
-	}
-
 	boolean isCandidate() {
 		return this.state == OwnershipEligibility.State.ELIGIBLE;
 	}

@@ -146,9 +146,6 @@ public final class JobPauses implements NodeJobs.Pauses {
 					+ ", because the node has not joined, or has left. Ask a running application, and not"
 					+ " during its startup");
 		}
-		if (isPaused) {
-			assignment.refuseEarlierVersion(job, action);
-		}
 		JobPause before = of(name);
 		JobRecord last = this.work.recordOf(name);
 		JobStatus.Pause active = before.active();
@@ -204,10 +201,8 @@ public final class JobPauses implements NodeJobs.Pauses {
 
 	private record Change(Key job, Instant time, boolean isPaused) {
 
-		/** An earlier version has no pause to end. */
 		boolean isConfirmedBy(Statement statement) {
-			return statement.isOfEarlierVersion(this.job) ? !this.isPaused
-					: !statement.pauseChanged(this.job).isBefore(this.time);
+			return !statement.pauseChanged(this.job).isBefore(this.time);
 		}
 
 	}

@@ -91,9 +91,7 @@ final class JobRequests implements NodeJobs.Requests {
 			Statement statement = assignment.statementOf(owner);
 			ClusterJobs.Receipt receipt = new Accepted(owner, this.overview.isRunning(request.job()));
 			CompletableFuture<Verdict> verdict = (statement == null)
-					? CompletableFuture
-						.completedFuture(receive(request, owner, /* canBeRefused= */ true))
-					: this.channel.ask(owner, request, !statement.isOfEarlierVersion(Key.ofJob(request.job())));
+					? CompletableFuture.completedFuture(receive(request, owner)) : this.channel.ask(owner, request);
 			var unused = verdict.thenAccept((result) -> {
 				if (result == Verdict.ACCEPTED) {
 					accepted.complete(receipt);
@@ -118,9 +116,6 @@ final class JobRequests implements NodeJobs.Requests {
 		if (pause.isActive()) {
 			throw new IllegalStateException("Cannot run " + request + ", because it is paused "
 					+ JobPauses.describe(pause) + ". Resume it first");
-		}
-		if (request.time() != null) {
-			assignment.refuseEarlierVersion(job, "run " + request);
 		}
 		Member owner = assignment.isAssigned(job) ? assignment.self() : assignment.ownerOf(job);
 		if (owner == null) {
@@ -149,18 +144,18 @@ final class JobRequests implements NodeJobs.Requests {
 		};
 	}
 
-	private Verdict receive(JobRequest request, Member sender, boolean canBeRefused) {
+	private Verdict receive(JobRequest request, Member sender) {
 		checkTime(request, JobRecord.MAX_TIME);
 		Key job = Key.ofJob(request.job());
 		Assignment assignment = this.work.assignment();
-		if (assignment == null || !assignment.scopes().contains(job) || (canBeRefused && !assignment.isAssigned(job))) {
+		if (assignment == null || !assignment.isAssigned(job)) {
 			return Verdict.MOVED;
 		}
-		if (canBeRefused && this.overview.pauses().of(job.name()).isActive()) {
+		if (this.overview.pauses().of(job.name()).isActive()) {
 			return Verdict.PAUSED;
 		}
 		Set<JobRequest> requests = this.waiting.computeIfAbsent(job, (absent) -> new LinkedHashSet<>());
-		if (canBeRefused && requests.size() >= MAX_WAITING && !requests.contains(request)) {
+		if (requests.size() >= MAX_WAITING && !requests.contains(request)) {
 			return Verdict.FULL;
 		}
 		if (requests.add(request)) {

@@ -18,8 +18,8 @@ import io.gossip.internal.support.Scheduler;
 
 /**
  * Carries a request for a run to another instance, and its verdict back. The messages are
- * texts whose fields are separated by tabs, which no name of a job has, so that an
- * earlier version ignores them. Only the node thread calls the methods.
+ * texts whose fields are separated by tabs, which no name of a job has. Only the node
+ * thread calls the methods.
  */
 final class RequestChannel {
 
@@ -51,19 +51,16 @@ final class RequestChannel {
 
 	/**
 	 * Sends a request. The result completes on the node thread, and never exceptionally.
-	 * @param answers false for an earlier version, which only confirms the message
 	 */
-	CompletableFuture<Verdict> ask(Member owner, JobRequest request, boolean answers) {
+	CompletableFuture<Verdict> ask(Member owner, JobRequest request) {
 		Question question = new Question(owner, String.valueOf(++this.serial));
 		CompletableFuture<Verdict> verdict = new CompletableFuture<>();
 		this.unanswered.put(question, verdict);
 		Subscription timer = this.scheduler.schedule(ANSWER_TIMEOUT.toNanos(), () -> end(question, Verdict.SILENT));
-		String text = answers
-				? String.join("\t", RUN, question.serial, request.job(), Objects.toString(request.time(), ""))
-				: request.job();
+		String text = String.join("\t", RUN, question.serial, request.job(), Objects.toString(request.time(), ""));
 		var unused = this.topic.sendAsync(owner, text).whenComplete((sent, failure) -> {
-			if (failure != null || !answers) {
-				this.scheduler.execute(() -> end(question, (failure != null) ? Verdict.SILENT : Verdict.ACCEPTED));
+			if (failure != null) {
+				this.scheduler.execute(() -> end(question, Verdict.SILENT));
 			}
 		});
 		return verdict.whenComplete((result, failure) -> timer.close());
@@ -79,17 +76,12 @@ final class RequestChannel {
 	private void receive(String text, Member sender) {
 		String[] fields = text.split("\t", 5);
 		try {
-			if (fields.length == 1) {
-				this.receiver.receive(new JobRequest(text, null), sender,
-						/* canBeRefused= */ false);
-			}
-			else if (fields[0].equals(ANSWER) && fields.length >= 3) {
+			if (fields[0].equals(ANSWER) && fields.length >= 3) {
 				end(new Question(sender, fields[1]), Verdict.valueOf(fields[2]));
 			}
 			else if (fields[0].equals(RUN) && fields.length >= 4) {
 				JobRequest request = new JobRequest(fields[2], fields[3].isEmpty() ? null : Instant.parse(fields[3]));
-				Verdict verdict = this.receiver.receive(request, sender,
-						/* canBeRefused= */ true);
+				Verdict verdict = this.receiver.receive(request, sender);
 				var unused = this.topic.sendAsync(sender, String.join("\t", ANSWER, fields[1], verdict.name()));
 			}
 		}
@@ -118,7 +110,7 @@ final class RequestChannel {
 
 	interface Receiver {
 
-		Verdict receive(JobRequest request, Member sender, boolean canBeRefused);
+		Verdict receive(JobRequest request, Member sender);
 
 	}
 

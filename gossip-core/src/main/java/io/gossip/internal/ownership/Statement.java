@@ -26,8 +26,7 @@ import io.gossip.internal.support.DataStreams;
  * assigned to it
  * @param roster the identities of the other instances that may hold keys. It is empty
  * unless the sender is established and the receiver is not.
- * @param terms those of the declared jobs. They are absent from the statements of earlier
- * versions, and travel at the end of the report.
+ * @param terms those of the declared jobs. They travel at the end of the report.
  */
 record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse, Set<Key> scopes, Set<Key> delayed,
 		Set<Key> busy, Set<NodeId> roster, Map<String, JobTerms> terms) {
@@ -51,14 +50,6 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 	Statement withTerms(Map<String, JobTerms> other) {
 		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
 				this.busy, this.roster, other);
-	}
-
-	/**
-	 * Returns whether the sender declares a job, but knows neither pauses nor given
-	 * times.
-	 */
-	boolean isOfEarlierVersion(Key job) {
-		return this.scopes.contains(job) && !this.terms.containsKey(job.name());
 	}
 
 	/** Returns the timestamp of the last pause or resumption that the sender obeys. */

@@ -112,9 +112,6 @@ public enum Warning {
 	/** A run goes on although its timeout has interrupted it. */
 	JOB_IGNORES_TIMEOUT(null),
 
-	/** An instance of an earlier version may run a job that is paused. */
-	JOB_PAUSE_IGNORED(null),
-
 	/** The memory of scheduled jobs is full. */
 	TOO_MANY_JOBS(Duration.ofMinutes(10)),
 

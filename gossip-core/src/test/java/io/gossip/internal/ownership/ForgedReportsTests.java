@@ -5,13 +5,17 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.gossip.ClusterJobs;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.counters.Counter;
@@ -24,15 +28,9 @@ import io.gossip.simulator.Forger;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.VirtualTime;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** A forged report neither brings in invalid fields nor outlasts the next real ones. */
 class ForgedReportsTests {
@@ -145,29 +143,6 @@ class ForgedReportsTests {
 
 	private Node owner() {
 		return this.one.cluster().localMember().equals(statusAt(this.one).owner()) ? this.one : this.two;
-	}
-
-	/** The forged statement lasts while its alleged sender stands still. */
-	@Test
-	void aStatementOfAnEarlierVersionRulesOutPausesAndGivenTimesButNoResumption() {
-		start();
-		schedule("job");
-		ClusterJobs jobs = this.two.cluster().jobs();
-		jobs.pause("job");
-		this.world.run(Duration.ofSeconds(5));
-		Statement earlier = new Statement(true, true, false, Set.of(Key.ofJob("job")), Set.of(), Set.of(), Set.of(),
-				Map.of());
-		forge(this.backup, this.one, this.two,
-				new OwnershipReport("orders", 1_000_000, 0, 0, false, earlier, List.of()));
-		this.one.pause(Duration.ofMillis(1500));
-		this.world.run(Duration.ofMillis(500));
-		String name = this.one.cluster().localMember().name();
-		assertThat(this.two.gossipNode().diagnostics().status().warnings()).singleElement()
-			.asString()
-			.contains("is paused, but " + name + " may run it");
-		assertThatIllegalStateException().isThrownBy(() -> jobs.pause("job"))
-			.withMessageContainingAll(name, "earlier version");
-		assertThat(jobs.resume("job").isConfirmed()).isTrue();
 	}
 
 	@ParameterizedTest
