@@ -30,13 +30,13 @@ public final class NodeJobs implements ClusterJobs {
 
 	private final NodeCalls calls;
 
-	private final Requests requests;
+	private final JobRequests requests;
 
-	private final Pauses pauses;
+	private final JobPauses pauses;
 
 	private final @Nullable Duration timeout;
 
-	public NodeJobs(JobDeclarations declarations, NodeCalls calls, Requests requests, Pauses pauses,
+	public NodeJobs(JobDeclarations declarations, NodeCalls calls, JobRequests requests, JobPauses pauses,
 			@Nullable Duration timeout) {
 		this.declarations = declarations;
 		this.calls = calls;
@@ -143,20 +143,6 @@ public final class NodeJobs implements ClusterJobs {
 	/** See {@link NodeServices#setJobPaused}. */
 	public PauseResult setPaused(String name, boolean isPaused, @Nullable String user) {
 		return this.pauses.set(this.declarations.require(name).name(), isPaused, user);
-	}
-
-	/** Carries a request to the owner of its job, beginning on the node thread. */
-	public interface Requests {
-
-		void send(JobRequest request, CompletableFuture<Receipt> accepted);
-
-	}
-
-	/** Pauses or resumes a job, and blocks meanwhile. */
-	public interface Pauses {
-
-		PauseResult set(String job, boolean isPaused, @Nullable String user);
-
 	}
 
 }

@@ -1,7 +1,8 @@
 /**
- * Scheduled jobs: their schedules, what the cluster remembers of each, and their
- * execution. Which instance may run a job is left to the
- * {@link io.gossip.internal.jobs.JobHost}. Not part of the API.
+ * Scheduled jobs: their schedules, what the cluster remembers of each, their execution,
+ * pauses, requests and status. Which instance may run a job is left to the
+ * {@link io.gossip.internal.jobs.JobHost} and {@link io.gossip.internal.jobs.JobOwners}.
+ * Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.jobs;

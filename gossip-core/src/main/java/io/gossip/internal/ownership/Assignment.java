@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.gossip.Member;
-import io.gossip.internal.jobs.JobRecord;
 import org.jspecify.annotations.Nullable;
+
+import io.gossip.Member;
 
 /**
  * What this node knows about the owners of its service's keys. A key is <em>assigned</em>
@@ -55,31 +55,6 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 	@Nullable Member ownerOf(Key key) {
 		Member assignee = (this.state != OwnershipEligibility.State.NO_QUORUM) ? assignee(key) : null;
 		return (this.self.equals(assignee) && !isGranted(key)) ? null : assignee;
-	}
-
-	/** Returns whether the instance that began the last run of a job is still at it. */
-	boolean isRunning(JobRecord record) {
-		Key key = Key.ofJob(record.job());
-		return record.isUnfinished() && ((this.self.name().equals(record.runner()) && !this.delayed.contains(key))
-				|| present().anyMatch((rival) -> rival.member.name().equals(record.runner())
-						&& (rival.statement.wants(key) || rival.statement.busy().contains(key))));
-	}
-
-	/** Returns whether only an initial delay keeps a job from having an owner. */
-	boolean awaitsInitialDelay(Key job) {
-		return assignee(job) == null && ((isCandidate() && this.delayed.contains(job)) || present()
-			.anyMatch((rival) -> rival.statement.isCandidate() && rival.statement.delayed().contains(job)));
-	}
-
-	/** Returns whether it is certain that no instance can begin a run of a job. */
-	boolean isIdle(Key job) {
-		return this.state.isEstablished() && assignee(job) == null
-				&& this.rivals.stream().noneMatch((rival) -> rival.statement.wants(job));
-	}
-
-	/** Returns the last statement of another instance, or null if it is not present. */
-	@Nullable Statement statementOf(@Nullable Member member) {
-		return present().filter((rival) -> rival.member.equals(member)).map(Rival::statement).findFirst().orElse(null);
 	}
 
 	boolean isCandidate() {

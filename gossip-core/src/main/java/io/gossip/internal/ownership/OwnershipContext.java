@@ -9,6 +9,10 @@ import io.gossip.config.GossipConfig;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.jobs.JobDeclarations;
+import io.gossip.internal.jobs.JobOverview;
+import io.gossip.internal.jobs.JobOwners;
+import io.gossip.internal.jobs.JobPauses;
+import io.gossip.internal.jobs.JobRequests;
 import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
@@ -38,8 +42,9 @@ public record OwnershipContext(GossipConfig config, Scheduler scheduler, Warning
 			JobPauses.Store store) {
 		RunningWork work = new RunningWork(scheduler);
 		JobDeclarations jobs = new JobDeclarations(scheduler, callbacks, counters, work::changed);
-		JobPauses pauses = new JobPauses(config, scheduler, calls, work, jobs, store);
-		JobOverview overview = new JobOverview(scheduler, work, jobs, pauses);
+		JobOwners owners = new JobPlacements(work);
+		JobPauses pauses = new JobPauses(config, scheduler, calls, owners, jobs, store);
+		JobOverview overview = new JobOverview(scheduler, owners, jobs, pauses);
 		JobRequests requests = new JobRequests(counters, overview, requestTopic);
 		return new OwnershipContext(config, scheduler, warnings, counters, work,
 				new NodeOwnership(scheduler, callbacks, work, view), jobs, requests, overview,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.jobs.JobTerms;
 import io.gossip.internal.support.DataStreams;
 import org.jspecify.annotations.Nullable;
 

@@ -135,10 +135,10 @@ public final class RunningWork {
 	}
 
 	/** Returns the jobs whose runs have been permitted, but have not begun yet. */
-	synchronized Set<Key> starting() {
+	synchronized Set<String> starting() {
 		return this.items.stream()
 			.filter((item) -> item.key.isJob() && !item.hasBegun)
-			.map((item) -> item.key)
+			.map((item) -> item.key.name())
 			.collect(Collectors.toSet());
 	}
 

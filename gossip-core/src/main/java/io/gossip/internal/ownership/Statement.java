@@ -3,12 +3,12 @@ package io.gossip.internal.ownership;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 import io.gossip.NodeId;
+import io.gossip.internal.jobs.JobTerms;
 import io.gossip.internal.support.DataStreams;
 
 /**
@@ -50,12 +50,6 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 	Statement withTerms(Map<String, JobTerms> other) {
 		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
 				this.busy, this.roster, other);
-	}
-
-	/** Returns the timestamp of the last pause or resumption that the sender obeys. */
-	Instant pauseChanged(Key job) {
-		JobTerms stated = this.terms.get(job.name());
-		return (stated != null) ? stated.pauseChanged() : Instant.EPOCH;
 	}
 
 	void write(DataOutput out) throws IOException {

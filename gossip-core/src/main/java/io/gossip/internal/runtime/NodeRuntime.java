@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
@@ -32,9 +34,9 @@ import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.jobs.JobPauses;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.monitor.SuspicionRate;
-import io.gossip.internal.ownership.JobPauses;
 import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -45,7 +47,6 @@ import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node, from the moment it is built until it is closed. It owns its

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.gossip.internal.jobs.JobPauses;
+import io.gossip.internal.jobs.JobTerms;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.Member;

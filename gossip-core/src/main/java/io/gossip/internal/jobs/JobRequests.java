@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,27 +10,24 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.Topic;
 import io.gossip.internal.counters.Counters;
-import io.gossip.internal.jobs.JobPause;
-import io.gossip.internal.jobs.JobRecord;
-import io.gossip.internal.jobs.JobRequest;
-import io.gossip.internal.jobs.NodeJobs;
-import io.gossip.internal.ownership.RequestChannel.Verdict;
+import io.gossip.internal.jobs.RequestChannel.Verdict;
 import io.gossip.internal.support.Scheduler;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brings requests for extra runs to the owners of jobs, where they wait for their turn.
  * Only the instance to which a job is assigned accepts one, and it asks its successor
  * like any other sender. Only the node thread calls the methods.
  */
-final class JobRequests implements NodeJobs.Requests {
+public final class JobRequests {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
@@ -47,27 +44,26 @@ final class JobRequests implements NodeJobs.Requests {
 
 	private final Scheduler scheduler;
 
-	private final RunningWork work;
+	private final JobOwners owners;
 
 	private final JobOverview overview;
 
 	private final RequestChannel channel;
 
 	/** The requests of each job, the oldest first. No set is empty. */
-	private final Map<Key, Set<JobRequest>> waiting = new TreeMap<>();
+	private final Map<String, Set<JobRequest>> waiting = new TreeMap<>();
 
 	/** How many requests are on their way to a successor. */
 	private int passing;
 
-	JobRequests(Counters counters, JobOverview overview, Topic<String> topic) {
+	public JobRequests(Counters counters, JobOverview overview, Topic<String> topic) {
 		this.scheduler = overview.scheduler();
-		this.work = overview.work();
+		this.owners = overview.owners();
 		this.overview = overview;
 		this.channel = new RequestChannel(this.scheduler, counters, topic, this::receive);
 	}
 
-	@Override
-	public void send(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted) {
+	void send(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted) {
 		checkTime(request, this.scheduler.now());
 		attempt(request, accepted, 1);
 	}
@@ -82,15 +78,14 @@ final class JobRequests implements NodeJobs.Requests {
 
 	private void attempt(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted, int attempt) {
 		try {
-			Assignment assignment = this.work.assignment();
-			if (assignment == null) {
+			JobOwners.Placement placement = this.owners.placementOf(request.job());
+			if (placement == null) {
 				throw new IllegalStateException(
 						"Cannot run " + request + ", because the node has not joined, or has left" + REMEDY);
 			}
-			Member owner = findOwner(request, assignment);
-			Statement statement = assignment.statementOf(owner);
+			Member owner = findOwner(request, placement);
 			ClusterJobs.Receipt receipt = new Accepted(owner, this.overview.isRunning(request.job()));
-			CompletableFuture<Verdict> verdict = (statement == null)
+			CompletableFuture<Verdict> verdict = owner.equals(placement.self())
 					? CompletableFuture.completedFuture(receive(request, owner)) : this.channel.ask(owner, request);
 			var unused = verdict.thenAccept((result) -> {
 				if (result == Verdict.ACCEPTED) {
@@ -110,18 +105,18 @@ final class JobRequests implements NodeJobs.Requests {
 	}
 
 	/** A successor takes requests even while it waits for the previous owner. */
-	private Member findOwner(JobRequest request, Assignment assignment) {
-		Key job = Key.ofJob(request.job());
-		JobPause pause = this.overview.pauses().of(job.name());
+	private Member findOwner(JobRequest request, JobOwners.Placement placement) {
+		String job = request.job();
+		JobPause pause = this.overview.pauses().of(job);
 		if (pause.isActive()) {
 			throw new IllegalStateException("Cannot run " + request + ", because it is paused "
 					+ JobPauses.describe(pause) + ". Resume it first");
 		}
-		Member owner = assignment.isAssigned(job) ? assignment.self() : assignment.ownerOf(job);
+		Member owner = placement.isAssignedHere() ? placement.self() : placement.owner();
 		if (owner == null) {
 			throw new GossipException(
 					"Cannot run " + request + ", which has no owner. This instance cannot own it, because "
-							+ Objects.requireNonNullElse(assignment.state().ineligibleReason(),
+							+ Objects.requireNonNullElse(placement.ineligibleReason(),
 									"its initial delay has not passed, or it waits for the cluster values")
 							+ REMEDY);
 		}
@@ -146,12 +141,11 @@ final class JobRequests implements NodeJobs.Requests {
 
 	private Verdict receive(JobRequest request, Member sender) {
 		checkTime(request, JobRecord.MAX_TIME);
-		Key job = Key.ofJob(request.job());
-		Assignment assignment = this.work.assignment();
-		if (assignment == null || !assignment.isAssigned(job)) {
+		String job = request.job();
+		if (!isAssignedHere(job)) {
 			return Verdict.MOVED;
 		}
-		if (this.overview.pauses().of(job.name()).isActive()) {
+		if (this.overview.pauses().of(job).isActive()) {
 			return Verdict.PAUSED;
 		}
 		Set<JobRequest> requests = this.waiting.computeIfAbsent(job, (absent) -> new LinkedHashSet<>());
@@ -160,12 +154,17 @@ final class JobRequests implements NodeJobs.Requests {
 		}
 		if (requests.add(request)) {
 			LOGGER.info("{} has requested an extra run of {}", sender.name(), request);
-			this.work.changed();
+			this.owners.changed();
 		}
 		return Verdict.ACCEPTED;
 	}
 
-	@Nullable JobRequest take(Key job) {
+	private boolean isAssignedHere(String job) {
+		JobOwners.Placement placement = this.owners.placementOf(job);
+		return placement != null && placement.isAssignedHere();
+	}
+
+	public @Nullable JobRequest take(String job) {
 		Set<JobRequest> requests = this.waiting.get(job);
 		if (requests == null) {
 			return null;
@@ -182,14 +181,14 @@ final class JobRequests implements NodeJobs.Requests {
 	 * Gives up the requests that cannot run here. One that waited for its job to come
 	 * back, or for the end of a pause, would run at a surprising time.
 	 */
-	void review() {
-		for (Key job : List.copyOf(this.waiting.keySet())) {
-			if (this.overview.pauses().of(job.name()).isActive()) {
+	public void review() {
+		for (String job : List.copyOf(this.waiting.keySet())) {
+			if (this.overview.pauses().of(job).isActive()) {
 				Objects.requireNonNull(this.waiting.remove(job))
 					.forEach((request) -> LOGGER.warn("Dropping the request to run {}, because the job is paused",
 							request));
 			}
-			else if (!this.work.isAssigned(job) && !awaitsSuccessor(job)) {
+			else if (!isAssignedHere(job) && !awaitsSuccessor(job)) {
 				Objects.requireNonNull(this.waiting.remove(job)).forEach(this::passOn);
 			}
 		}
@@ -199,10 +198,10 @@ final class JobRequests implements NodeJobs.Requests {
 	 * Nobody could serve a request during a run here, or while this node recovers from a
 	 * stall.
 	 */
-	private boolean awaitsSuccessor(Key job) {
-		Assignment assignment = this.work.assignment();
-		return assignment != null && assignment.assignee(job) == null
-				&& (this.work.isRunning(job) || assignment.state().awaitsPeers());
+	private boolean awaitsSuccessor(String job) {
+		JobOwners.Placement placement = this.owners.placementOf(job);
+		return placement != null && placement.assignee() == null
+				&& (this.owners.isRunning(job) || placement.awaitsPeers());
 	}
 
 	private void passOn(JobRequest request) {
@@ -210,7 +209,7 @@ final class JobRequests implements NodeJobs.Requests {
 		this.passing++;
 		var unused = accepted.whenComplete((receipt, failure) -> {
 			this.passing--;
-			this.work.changed();
+			this.owners.changed();
 			if (failure != null) {
 				LOGGER
 					.warn("The request to run {} was still waiting when this instance gave the job up, and no successor"
@@ -222,8 +221,8 @@ final class JobRequests implements NodeJobs.Requests {
 
 	/** A successor that has just started needs a moment to become a candidate. */
 	private void attemptOnceAssigned(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted, int attempt) {
-		Assignment assignment = this.work.assignment();
-		if (assignment != null && assignment.assignee(Key.ofJob(request.job())) == null && attempt < MAX_ATTEMPTS) {
+		JobOwners.Placement placement = this.owners.placementOf(request.job());
+		if (placement != null && placement.assignee() == null && attempt < MAX_ATTEMPTS) {
 			this.scheduler.schedule(RETRY_INTERVAL.toNanos(),
 					() -> attemptOnceAssigned(request, accepted, attempt + 1));
 		}
@@ -233,7 +232,7 @@ final class JobRequests implements NodeJobs.Requests {
 	}
 
 	/** Returns whether no request is on its way to a successor. */
-	boolean arePassedOn() {
+	public boolean arePassedOn() {
 		return this.passing == 0;
 	}
 

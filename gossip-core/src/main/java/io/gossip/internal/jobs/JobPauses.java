@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,6 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValue;
 import io.gossip.Member;
@@ -22,16 +26,9 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
 import io.gossip.diagnostics.JobStatus;
-import io.gossip.internal.jobs.JobDeclarations;
-import io.gossip.internal.jobs.JobPause;
-import io.gossip.internal.jobs.JobRecord;
-import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.text.Names;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Pauses and resumes the jobs of this node's service. A pause is a hidden cluster value,
@@ -39,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * that it obeys, which confirms that change, and holds back a successor that lacks it.
  * Any thread may call the methods, unless noted.
  */
-public final class JobPauses implements NodeJobs.Pauses {
+public final class JobPauses {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
@@ -60,7 +57,7 @@ public final class JobPauses implements NodeJobs.Pauses {
 
 	private final NodeCalls calls;
 
-	private final RunningWork work;
+	private final JobOwners owners;
 
 	private final JobDeclarations jobs;
 
@@ -69,19 +66,19 @@ public final class JobPauses implements NodeJobs.Pauses {
 	/** What this instance has last stated about each job. Only for the node thread. */
 	private Map<String, JobPause> obeyed = Map.of();
 
-	JobPauses(GossipConfig config, Scheduler scheduler, NodeCalls calls, RunningWork work, JobDeclarations jobs,
+	public JobPauses(GossipConfig config, Scheduler scheduler, NodeCalls calls, JobOwners owners, JobDeclarations jobs,
 			Store store) {
 		this.service = Objects.requireNonNull(Names.normalizeService(config.find(Settings.SERVICE).orElse("")));
 		this.isInMemory = config.get(Settings.VALUES_STORE) == ValueStorage.MEMORY;
 		this.scheduler = scheduler;
 		this.calls = calls;
-		this.work = work;
+		this.owners = owners;
 		this.jobs = jobs;
 		this.store = store;
 	}
 
 	/** The names of a service and a job together can exceed the key of a value. */
-	static String idOf(String service, String job) {
+	public static String idOf(String service, String job) {
 		return UUID.nameUUIDFromBytes((service + "\0" + job).getBytes(StandardCharsets.UTF_8)).toString();
 	}
 
@@ -91,41 +88,40 @@ public final class JobPauses implements NodeJobs.Pauses {
 	}
 
 	/** Like {@link #of}, but returns null while another instance knows a later change. */
-	@Nullable JobPause ifCurrent(String job) {
+	public @Nullable JobPause ifCurrent(String job) {
 		JobPause pause = of(job);
-		Assignment assignment = this.work.assignment();
-		return (assignment != null && assignment.rivals()
-			.stream()
-			.anyMatch((rival) -> rival.statement().pauseChanged(Key.ofJob(job)).isAfter(pause.changed()))) ? null
-					: pause;
+		JobOwners.Placement placement = this.owners.placementOf(job);
+		return (placement != null
+				&& placement.allTerms().anyMatch((terms) -> terms.pauseChanged().isAfter(pause.changed()))) ? null
+						: pause;
 	}
 
 	/**
 	 * Returns what this instance states about its jobs. It obeys a change only once a run
 	 * that was permitted earlier has begun. Only the node thread calls this method.
 	 */
-	Map<String, JobTerms> terms(Set<Key> scopes) {
-		Set<Key> starting = this.work.starting();
+	public Map<String, JobTerms> terms(Stream<String> declared) {
+		Set<String> starting = this.owners.starting();
 		Map<String, JobPause> previous = this.obeyed;
 		Map<String, JobTerms> terms = new TreeMap<>();
 		this.obeyed = new HashMap<>();
-		scopes.stream().filter(Key::isJob).forEach((job) -> {
-			JobPause before = previous.getOrDefault(job.name(), JobPause.NEVER);
-			JobPause pause = starting.contains(job) ? before : of(job.name());
+		declared.forEach((job) -> {
+			JobPause before = previous.getOrDefault(job, JobPause.NEVER);
+			JobPause pause = starting.contains(job) ? before : of(job);
 			log(job, before, pause);
-			this.obeyed.put(job.name(), pause);
-			terms.put(job.name(), new JobTerms(
-					Objects.requireNonNullElse(this.jobs.scheduleOf(job.name()), "withdrawn"), pause.changed()));
+			this.obeyed.put(job, pause);
+			terms.put(job,
+					new JobTerms(Objects.requireNonNullElse(this.jobs.scheduleOf(job), "withdrawn"), pause.changed()));
 		});
 		return terms;
 	}
 
-	private static void log(Key job, JobPause before, JobPause after) {
+	private static void log(String job, JobPause before, JobPause after) {
 		if (after.isActive() && !before.isActive()) {
-			LOGGER.info("The {} is paused {}", job, describe(after));
+			LOGGER.info("The job '{}' is paused {}", job, describe(after));
 		}
 		else if (before.isActive() && !after.isActive()) {
-			LOGGER.info("The {} is resumed, and waits for its next time", job);
+			LOGGER.info("The job '{}' is resumed, and waits for its next time", job);
 		}
 	}
 
@@ -136,18 +132,15 @@ public final class JobPauses implements NodeJobs.Pauses {
 				+ ((active.user() != null) ? "the user '" + active.user() + "' on " : "") + active.instance();
 	}
 
-	@Override
-	public ClusterJobs.PauseResult set(String name, boolean isPaused, @Nullable String user) {
-		Key job = Key.ofJob(name);
-		String action = (isPaused ? "pause " : "resume ") + job;
-		Assignment assignment = this.work.assignment();
-		if (assignment == null) {
-			throw new IllegalStateException("Cannot " + action
-					+ ", because the node has not joined, or has left. Ask a running application, and not"
+	/** Pauses or resumes a job, and blocks meanwhile. */
+	ClusterJobs.PauseResult set(String name, boolean isPaused, @Nullable String user) {
+		if (this.owners.placementOf(name) == null) {
+			throw new IllegalStateException("Cannot " + (isPaused ? "pause" : "resume") + " job '" + name
+					+ "', because the node has not joined, or has left. Ask a running application, and not"
 					+ " during its startup");
 		}
 		JobPause before = of(name);
-		JobRecord last = this.work.recordOf(name);
+		JobRecord last = this.owners.recordOf(name);
 		JobStatus.Pause active = before.active();
 		Instant now = this.scheduler.now();
 		// Even without a change this is a write, which beats one that has yet to arrive.
@@ -155,7 +148,7 @@ public final class JobPauses implements NodeJobs.Pauses {
 				: JobPause.resumed((active != null) ? now : before.skippedUntil());
 		String unsaved = this.store.writer.write(idOf(this.service, name), value,
 				(isPaused && active != null && active.user() != null) ? active.user() : user);
-		Change change = new Change(job, of(name).changed(), isPaused);
+		Change change = new Change(name, of(name).changed(), isPaused);
 		String unconfirmed = this.calls.<Optional<String>>call((result) -> awaitOwner(change, result)).orElse(null);
 		String problem = Stream.of(unconfirmed, (isPaused && this.isInMemory) ? IN_MEMORY : unsaved)
 			.filter(Objects::nonNull)
@@ -167,31 +160,29 @@ public final class JobPauses implements NodeJobs.Pauses {
 
 	/** Completes the result with the reason if the owner does not confirm. */
 	private void awaitOwner(Change change, CompletableFuture<Optional<String>> result) {
-		RunningWork.Coordinator coordinator = Objects.requireNonNull(this.work.coordinator());
-		var unused = coordinator.when(() -> isConfirmedByAll(change), INSTANCES_TIMEOUT)
-			.thenCompose((over) -> coordinator.when(() -> findDoubt(change).isEmpty(), OWNER_TIMEOUT))
-			.thenRun(() -> result.complete(findDoubt(change).map((doubt) -> "The "
-					+ (change.isPaused ? "pause" : "resumption") + " of " + change.job + " is not confirmed, because "
-					+ doubt + ". It takes effect on each instance that learns of it.")));
+		var unused = this.owners.when(() -> isConfirmedByAll(change), INSTANCES_TIMEOUT)
+			.thenCompose((over) -> this.owners.when(() -> findDoubt(change).isEmpty(), OWNER_TIMEOUT))
+			.thenRun(() -> result
+				.complete(findDoubt(change).map((doubt) -> "The " + (change.isPaused ? "pause" : "resumption")
+						+ " of job '" + change.job + "' is not confirmed, because " + doubt
+						+ ". It takes effect on each instance that learns of it.")));
 	}
 
 	private boolean isConfirmedByAll(Change change) {
-		Assignment assignment = this.work.assignment();
-		return assignment != null && !this.work.starting().contains(change.job) && assignment.present()
-			.map(Assignment.Rival::statement)
-			.allMatch((statement) -> !statement.scopes().contains(change.job) || change.isConfirmedBy(statement));
+		JobOwners.Placement placement = this.owners.placementOf(change.job);
+		return placement != null && !this.owners.starting().contains(change.job)
+				&& placement.terms().values().stream().allMatch(change::isConfirmedBy);
 	}
 
 	private Optional<String> findDoubt(Change change) {
-		Assignment assignment = this.work.assignment();
-		Member owner = (assignment != null) ? assignment.ownerOf(change.job) : null;
-		if (assignment == null || owner == null) {
-			return (assignment != null && assignment.isIdle(change.job) && isConfirmedByAll(change)) ? Optional.empty()
+		JobOwners.Placement placement = this.owners.placementOf(change.job);
+		Member owner = (placement != null) ? placement.owner() : null;
+		if (placement == null || owner == null) {
+			return (placement != null && placement.isIdle() && isConfirmedByAll(change)) ? Optional.empty()
 					: Optional.of("it is not yet known which instance runs the job");
 		}
-		Statement statement = assignment.statementOf(owner);
-		boolean isConfirmed = (statement != null) ? change.isConfirmedBy(statement)
-				: !this.work.starting().contains(change.job);
+		boolean isConfirmed = owner.equals(placement.self()) ? !this.owners.starting().contains(change.job)
+				: change.isConfirmedBy(placement.terms().get(owner));
 		return isConfirmed ? Optional.empty() : Optional.of("its owner, " + owner.name() + ", has not answered");
 	}
 
@@ -199,10 +190,10 @@ public final class JobPauses implements NodeJobs.Pauses {
 			@Nullable Instant skippedTime) implements ClusterJobs.PauseResult {
 	}
 
-	private record Change(Key job, Instant time, boolean isPaused) {
+	private record Change(String job, Instant time, boolean isPaused) {
 
-		boolean isConfirmedBy(Statement statement) {
-			return !statement.pauseChanged(this.job).isBefore(this.time);
+		boolean isConfirmedBy(@Nullable JobTerms terms) {
+			return terms != null && !terms.pauseChanged().isBefore(this.time);
 		}
 
 	}

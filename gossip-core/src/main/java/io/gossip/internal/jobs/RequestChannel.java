@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.jobs.JobRequest;
 import io.gossip.internal.support.Scheduler;
 
 /**

@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.support.DataStreams;
 import io.gossip.internal.text.Names;
 
@@ -18,9 +17,9 @@ import io.gossip.internal.text.Names;
  * @param pauseChanged the timestamp of the last pause or resumption that the instance
  * obeys
  */
-record JobTerms(String schedule, Instant pauseChanged) {
+public record JobTerms(String schedule, Instant pauseChanged) {
 
-	static void write(DataOutput out, Map<String, JobTerms> jobs) throws IOException {
+	public static void write(DataOutput out, Map<String, JobTerms> jobs) throws IOException {
 		out.writeInt(jobs.size());
 		for (Map.Entry<String, JobTerms> job : jobs.entrySet()) {
 			out.writeUTF(job.getKey());
@@ -29,7 +28,7 @@ record JobTerms(String schedule, Instant pauseChanged) {
 		}
 	}
 
-	static Map<String, JobTerms> read(DataInput in) throws IOException {
+	public static Map<String, JobTerms> read(DataInput in) throws IOException {
 		Map<String, JobTerms> jobs = new TreeMap<>();
 		for (int left = in.readInt(); left > 0; left--) {
 			jobs.put(DataStreams.readText(in, "job", Names::isJob),
