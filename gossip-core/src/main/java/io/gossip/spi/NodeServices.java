@@ -9,8 +9,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
 
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterJobs;
@@ -24,7 +27,6 @@ import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.Topic;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a node offers to integrations, such as the Spring Boot starter and revocations.
@@ -105,6 +107,15 @@ public interface NodeServices {
 	 * @param user who has asked for the change, if that is known
 	 */
 	ValueChange changeValue(String key, @Nullable String value, @Nullable String user);
+
+	/**
+	 * Like {@link ClusterJobs#schedule}, for a job whose status shows its cron
+	 * expression.
+	 * @param cron the expression and its time zone in words
+	 * @param timeout see {@link ClusterJobs#withTimeout}, or null for none
+	 */
+	Subscription scheduleCron(String name, String cron, @Nullable Duration timeout,
+			Function<Instant, @Nullable Instant> nextTime, Consumer<Instant> job);
 
 	/**
 	 * Like {@link ClusterJobs#pause} and {@link ClusterJobs#resume}, but never throws for

@@ -56,6 +56,12 @@ public final class NodeJobs implements ClusterJobs {
 		return declare(name, Duration.ZERO, Timetable.of(Objects.requireNonNull(nextTime, "nextTime")), blocking(job));
 	}
 
+	/** See {@link NodeServices#scheduleCron}. */
+	public Subscription scheduleCron(String name, String cron, Function<Instant, @Nullable Instant> nextTime,
+			Consumer<Instant> job) {
+		return declare(name, Duration.ZERO, Timetable.of(cron, nextTime), blocking(job));
+	}
+
 	@Override
 	public Subscription scheduleAtFixedRate(String name, Duration initialDelay, Duration rate, Consumer<Instant> job) {
 		checkPeriod(name, "rate", rate);

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.function.Function;
 
 import io.gossip.internal.text.SettingTexts;
-import io.gossip.spi.DescribedCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,12 @@ public abstract class Timetable {
 	private static final int MAX_ATTEMPTS = 16;
 
 	public static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
-		return new Calendar(nextTime);
+		return of("calendar in code", nextTime);
+	}
+
+	/** Returns a calendar that has a description, such as its cron expression. */
+	static Timetable of(String description, Function<Instant, @Nullable Instant> nextTime) {
+		return new Calendar(description, nextTime);
 	}
 
 	public static Timetable ofRate(Duration rate) {
@@ -148,9 +152,12 @@ public abstract class Timetable {
 
 	private static final class Calendar extends Timetable {
 
+		private final String description;
+
 		private final Function<Instant, @Nullable Instant> nextTime;
 
-		private Calendar(Function<Instant, @Nullable Instant> nextTime) {
+		private Calendar(String description, Function<Instant, @Nullable Instant> nextTime) {
+			this.description = description;
 			this.nextTime = nextTime;
 		}
 
@@ -171,7 +178,7 @@ public abstract class Timetable {
 
 		@Override
 		String describe() {
-			return (this.nextTime instanceof DescribedCalendar calendar) ? calendar.description() : "calendar in code";
+			return this.description;
 		}
 
 		/**

@@ -9,8 +9,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
 
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterJobs;
@@ -21,9 +24,9 @@ import io.gossip.OwnerChanged;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.internal.support.Warning;
 import io.gossip.spi.NodeServices;
-import org.jspecify.annotations.Nullable;
 
 /** The services of a node, which its runtime provides. */
 public final class RuntimeServices implements NodeServices {
@@ -106,6 +109,13 @@ public final class RuntimeServices implements NodeServices {
 	@Override
 	public ValueChange changeValue(String key, @Nullable String value, @Nullable String user) {
 		return this.node.values().change(key, value, user);
+	}
+
+	@Override
+	public Subscription scheduleCron(String name, String cron, @Nullable Duration timeout,
+			Function<Instant, @Nullable Instant> nextTime, Consumer<Instant> job) {
+		NodeJobs jobs = this.node.ownership().api();
+		return ((timeout != null) ? jobs.withTimeout(timeout) : jobs).scheduleCron(name, cron, nextTime, job);
 	}
 
 	@Override

@@ -21,15 +21,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.gossip.ClusterJobs;
-import io.gossip.Subscription;
-import io.gossip.boot.ClusterScheduled;
-import io.gossip.config.Settings;
-import io.gossip.node.GossipNode;
 import io.micrometer.observation.ObservationRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -54,6 +48,11 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+
+import io.gossip.Subscription;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 
 /**
  * Finds the {@link ClusterScheduled} methods of a context. It looks at the types of all
@@ -184,8 +183,7 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 				throw new IllegalArgumentException("Its name '" + name + "' is also that of " + other
 						+ ". Give each job its own name. Beans of one class need a subclass each, or ClusterJobs");
 			}
-			ClusterJobs jobs = this.node.getObject().cluster().jobs();
-			this.declarations.add(schedule.declare(jobs, name, invoker(beanName, bean, method)));
+			this.declarations.add(schedule.declare(this.node.getObject(), name, invoker(beanName, bean, method)));
 			if (canOwn()) {
 				keepAlive();
 			}

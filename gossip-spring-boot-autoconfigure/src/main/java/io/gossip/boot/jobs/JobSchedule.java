@@ -11,18 +11,18 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.gossip.ClusterJobs;
-import io.gossip.Subscription;
-import io.gossip.boot.ClusterScheduled;
-import io.gossip.spi.DescribedCalendar;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
+
+import io.gossip.ClusterJobs;
+import io.gossip.Subscription;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.node.GossipNode;
 
 /** The schedule that a {@link ClusterScheduled} annotation describes. */
 final class JobSchedule {
@@ -77,7 +77,8 @@ final class JobSchedule {
 		return this.cron.equals(Scheduled.CRON_DISABLED);
 	}
 
-	Subscription declare(ClusterJobs all, String name, Consumer<Instant> job) {
+	Subscription declare(GossipNode node, String name, Consumer<Instant> job) {
+		ClusterJobs all = node.cluster().jobs();
 		ClusterJobs jobs = (this.timeout != null) ? all.withTimeout(this.timeout) : all;
 		if (this.rate != null) {
 			return jobs.scheduleAtFixedRate(name, this.initialDelay, this.rate, job);
@@ -91,10 +92,10 @@ final class JobSchedule {
 			throw new IllegalArgumentException(
 					"The cron expression '" + this.cron + "' matches no date. Use '-' to disable a job");
 		}
-		return jobs.schedule(name, new DescribedCalendar(describeTimes(), (time) -> {
+		return node.services().scheduleCron(name, describeTimes(), this.timeout, (time) -> {
 			ZonedDateTime next = expression.next(time.atZone(zoneId));
 			return (next != null) ? next.toInstant() : null;
-		}), job);
+		}, job);
 	}
 
 	private ZoneId zoneId() {
