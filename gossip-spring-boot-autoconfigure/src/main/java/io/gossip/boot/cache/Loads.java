@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
@@ -180,6 +181,30 @@ final class Loads {
 		});
 		// A load that has changed threads, as a coroutine does, has hidden its puts.
 		return !load.isObsolete || (!load.mayHaveStored && load.isOfThisThread());
+	}
+
+	/**
+	 * Ends a load that several share, unless one of them still needs it.
+	 * @param isNeeded runs under the lock, so that nobody joins the load between the
+	 * answer and the end
+	 */
+	synchronized void endUnless(Load shared, BooleanSupplier isNeeded) {
+		if (!isNeeded.getAsBoolean()) {
+			end(shared);
+		}
+	}
+
+	/**
+	 * Records that this thread puts a changed value, which makes the running loads of the
+	 * key obsolete.
+	 * @param version the version when the change began
+	 * @return tells whether somebody else has changed the key as well, up to its call
+	 */
+	synchronized BooleanSupplier recordChange(Object key, long version) {
+		boolean isContested = isInvalidatedSince(version, key);
+		long own = invalidate(key);
+		recordPut(key, null);
+		return () -> isContested || isInvalidatedSince(own, key);
 	}
 
 	/**

@@ -21,6 +21,10 @@ import org.springframework.cache.Cache;
  * the running loads before it removes, and a load checks its mark after it has stored, so
  * one of the two removes the value. A manager usually has one cache for a name, but may
  * replace it, or have one for each tenant. Null stands for all keys.
+ *
+ * <p>
+ * Where a cache stores a value by itself during a read, {@link SelfLoadingReads} has this
+ * class remove it if it is obsolete.
  */
 final class LocalEntries {
 
@@ -115,23 +119,36 @@ final class LocalEntries {
 	 * @return tells whether somebody else has changed the key as well, up to its call
 	 */
 	BooleanSupplier replace(Cache cache, Object key, @Nullable Object value, long version) {
-		boolean isContested;
-		long own;
-		synchronized (this.loads) {
-			isContested = this.loads.isInvalidatedSince(version, key);
-			own = this.loads.invalidate(key);
-			this.loads.recordPut(key, null);
-		}
+		BooleanSupplier isContested = this.loads.recordChange(key, version);
 		put(cache, key, value);
-		return () -> isContested || this.loads.isInvalidatedSince(own, key);
+		return isContested;
+	}
+
+	/** Stores a value unless the key has one, and ends the load if there is one. */
+	Cache.@Nullable ValueWrapper putIfAbsent(Supplier<Cache> target, Loads.@Nullable Load load, Object key,
+			@Nullable Object value) {
+		this.loads.recordPut(key, load);
+		if (load != null) {
+			load.markStored();
+		}
+		Cache.ValueWrapper existing = target.get().putIfAbsent(key, value);
+		end(target.get(), load, key);
+		return existing;
 	}
 
 	/**
-	 * Invalidates through a method of the manager's own cache, and returns its result.
+	 * Invalidates through the method of the manager's own cache that the application has
+	 * called, which may wait for a commit unless it is an immediate one.
+	 * @return the result of an immediate method, and otherwise false
 	 */
-	boolean invalidate(@Nullable Object key, BooleanSupplier removal) {
+	boolean invalidateAsRequested(Supplier<Cache> target, @Nullable Object key, boolean isImmediate) {
 		this.loads.invalidate(key);
-		return removal.getAsBoolean();
+		Cache cache = target.get();
+		if (isImmediate) {
+			return (key != null) ? cache.evictIfPresent(key) : cache.invalidate();
+		}
+		evictOrClear(cache, key);
+		return false;
 	}
 
 	/** Invalidates in one cache, at once and without telling anybody. */
@@ -151,17 +168,21 @@ final class LocalEntries {
 		boolean isOutermost = !isApplying();
 		APPLYING.set(true);
 		try {
-			if (key != null) {
-				AfterCompletion.unwrap(cache).evict(key);
-			}
-			else {
-				AfterCompletion.unwrap(cache).clear();
-			}
+			evictOrClear(AfterCompletion.unwrap(cache), key);
 		}
 		finally {
 			if (isOutermost) {
 				APPLYING.remove();
 			}
+		}
+	}
+
+	private static void evictOrClear(Cache cache, @Nullable Object key) {
+		if (key != null) {
+			cache.evict(key);
+		}
+		else {
+			cache.clear();
 		}
 	}
 
