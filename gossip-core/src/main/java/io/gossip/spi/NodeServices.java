@@ -188,6 +188,13 @@ public interface NodeServices {
 	void warn(String subject, @Nullable String problem);
 
 	/**
+	 * Like {@link #warn}, for a problem whose end cannot be observed. The warning ends
+	 * ten minutes after the last call with its subject, and keeps its first text until
+	 * then.
+	 */
+	void warnOfIncident(String subject, String problem);
+
+	/**
 	 * Excludes the holders of the named certificates from the cluster: the node refuses
 	 * their connections, and closes those that are open. Without certificates, this
 	 * method has no effect.

@@ -166,6 +166,13 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public void warnOfIncident(String subject, String problem) {
+		this.node.warnings()
+			.raiseKeepingText(Warning.INTEGRATION_INCIDENT, Objects.requireNonNull(subject, "subject"),
+					Objects.requireNonNull(problem, "problem"));
+	}
+
+	@Override
 	public void refuseCertificates(@Nullable Set<String> names) {
 		this.node.revoked().set((names != null) ? Set.copyOf(names) : null);
 	}

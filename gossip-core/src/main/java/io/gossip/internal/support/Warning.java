@@ -149,7 +149,10 @@ public enum Warning {
 	EVENTS_MERGED(Duration.ofMinutes(2)),
 
 	/** A problem that an integration has reported. It outlives a restart of the node. */
-	INTEGRATION(null);
+	INTEGRATION(null),
+
+	/** Like {@link #INTEGRATION}, for a problem whose end cannot be observed. */
+	INTEGRATION_INCIDENT(Duration.ofMinutes(10));
 
 	private final @Nullable Duration lifetime;
 

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -56,6 +57,18 @@ public final class Warnings {
 		}
 	}
 
+	/** Like {@link #raise}, but a warning that is renewed keeps its text. */
+	public void raiseKeepingText(Warning kind, String subject, String text) {
+		String kept;
+		synchronized (this) {
+			kept = Objects.requireNonNullElse(textOf(kind, this.entries.get(new Key(kind, subject))), text);
+			if (!put(kind, subject, kept, false)) {
+				return;
+			}
+		}
+		log(kept);
+	}
+
 	/**
 	 * Begins or clears a warning. Unlike with {@link #raise}, another text is another
 	 * problem, which is logged as well.
@@ -102,7 +115,8 @@ public final class Warnings {
 	/** Forgets the node's own warnings, because it no longer takes part in a cluster. */
 	public synchronized void reset() {
 		this.entries.keySet()
-			.removeIf((key) -> key.kind != Warning.INTEGRATION && key.kind != Warning.LISTENER_BLOCKED);
+			.removeIf((key) -> key.kind != Warning.INTEGRATION && key.kind != Warning.INTEGRATION_INCIDENT
+					&& key.kind != Warning.LISTENER_BLOCKED);
 	}
 
 	public synchronized boolean has(Warning kind) {

@@ -44,6 +44,20 @@ class WarningsTests {
 	}
 
 	@Test
+	void anIncidentOfAnIntegrationKeepsItsFirstTextAndOutlivesARunOfTheNode() {
+		for (String text : List.of("one", "two")) {
+			this.warnings.raiseKeepingText(Warning.INTEGRATION_INCIDENT, "keys", text);
+			this.warnings.reset();
+			pass(599);
+			assertThat(this.warnings.texts()).containsExactly("one");
+		}
+		pass(1);
+		this.warnings.raiseKeepingText(Warning.INTEGRATION_INCIDENT, "keys", "three");
+		assertThat(this.warnings.texts()).containsExactly("three");
+		assertThat(this.log.linesWith("'orders-1'")).hasSize(2);
+	}
+
+	@Test
 	void onlyTheWarningsOfIntegrationsOutliveARunOfTheNode() {
 		this.warnings.set(Warning.INTEGRATION, "flags", "invalid value");
 		this.warnings.raise(Warning.ISOLATED, "isolated");

@@ -75,8 +75,6 @@ final class CacheChannel {
 
 	private final AtomicBoolean hasLost = new AtomicBoolean();
 
-	private final ExpiringWarning keyWarning;
-
 	private final Detachment detachment;
 
 	/** Whether the cache may have entries from a time when the node was not a member. */
@@ -96,7 +94,6 @@ final class CacheChannel {
 		this.isClosing = isClosing;
 		this.fills = new Fills(this.services::nanoTime, isWarmingUp);
 		this.overload = new OverloadMonitor(this.services, name);
-		this.keyWarning = new ExpiringWarning(this.services, "cache keys " + name);
 		this.detachment = new Detachment(node, name, isClosing);
 		this.timer = this.services.newTaskQueue();
 		String own = idOf("service " + service, name);
@@ -198,9 +195,10 @@ final class CacheChannel {
 			this.sender.evict(KeyCodec.encode(key));
 		}
 		catch (IllegalArgumentException ex) {
-			this.keyWarning.raise("An eviction from the cache '" + this.name
-					+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
-					+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
+			this.services.warnOfIncident("cache keys " + this.name,
+					"An eviction from the cache '" + this.name
+							+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
+							+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
 			this.sender.clear(ClearCause.KEY);
 		}
 	}

@@ -19,8 +19,6 @@ final class OverloadMonitor {
 
 	private final String cache;
 
-	private final ExpiringWarning warning;
-
 	private long sinceNanos;
 
 	/** The time that the loads have wasted since then, or -1 before the first. */
@@ -29,16 +27,15 @@ final class OverloadMonitor {
 	OverloadMonitor(NodeServices services, String cache) {
 		this.services = services;
 		this.cache = cache;
-		this.warning = new ExpiringWarning(services, "cache overload " + cache);
 	}
 
 	/** Counts an obsolete load that has just returned, and that had a duplicate. */
 	void onWastedLoad(long obsoleteNanos) {
 		if (isOverloaded(obsoleteNanos)) {
-			this.warning
-				.raise("The cache '" + this.cache + "' has a key that is invalidated faster than it loads, so many"
-						+ " threads load it at once, and none of their results is kept. Use @Cacheable(sync = true)"
-						+ " for it.");
+			this.services.warnOfIncident("cache overload " + this.cache,
+					"The cache '" + this.cache + "' has a key that is invalidated faster than it loads, so many"
+							+ " threads load it at once, and none of their results is kept. Use @Cacheable(sync = true)"
+							+ " for it.");
 		}
 	}
 
