@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -46,15 +47,12 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * What a shared cache promises for every way to read, every provider and every
  * invalidation. Two readers and a writer each have a thread, and only one of them runs at
  * a time, unless the cache makes one wait for another.
  */
-@ParameterizedClass
-@EnumSource
 class CacheContractTests {
 
 	private static final List<List<Change>> SINGLE = Stream.of(Change.values()).map(List::of).toList();
@@ -80,129 +78,6 @@ class CacheContractTests {
 	private final AtomicInteger row = new AtomicInteger();
 
 	private final AtomicInteger loads = new AtomicInteger();
-
-	@Parameter
-	private Setup setup;
-
-	@BeforeParameterizedClassInvocation
-	static void start(Setup setup) {
-		applications = new SimulatedApplications();
-		String[] arguments = { "--gossip.cache.names=prices", "--gossip.cache.managers=local", "--setup=" + setup };
-		ConfigurableApplicationContext context = applications.start(Shop.class, arguments);
-		local = context.getBean(Prices.class);
-		shared = context.getBean("local", CacheManager.class).getCache("prices");
-		remote = applications.start(Shop.class, arguments).getBean(Prices.class);
-	}
-
-	@AfterParameterizedClassInvocation(injectArguments = false)
-	static void stop() {
-		applications.close();
-	}
-
-	private Stream<Read> reads() {
-		return Stream.of(Read.values()).filter(this.setup::supports);
-	}
-
-	@Test
-	void nothingIsStaleAfterALocalChangeInAnyOrder() {
-		reads().forEach((read) -> Stream.concat(SINGLE.stream(), DOUBLE.stream().filter((unused) -> read == Read.PLAIN))
-			.forEach((changes) -> playAllOrders(read, local, changes)));
-	}
-
-	@Test
-	void nothingIsStaleAfterARemoteChangeInAnyOrder() {
-		reads().forEach((read) -> SINGLE.forEach((changes) -> playAllOrders(read, remote, changes)));
-	}
-
-	/** A reader queries and stores. The writer ends with the commit and its callbacks. */
-	private void playAllOrders(Read read, Prices writer, List<Change> changes) {
-		orders("aabb" + "w".repeat(changes.size() + 2)).filter((order) -> order.indexOf('a') < order.indexOf('b'))
-			.forEach((order) -> {
-				forget();
-				Map<Character, Actor> actors = Map.of('a', reader(read), 'b', reader(read), 'w',
-						writer(writer, changes));
-				// The rest of an order that blocks is left to the threads.
-				for (int i = 0; i < order.length() && actors.get(order.charAt(i)).step(); i++) {
-					// In the simulator, an eviction that waits for a CacheLoader would
-					// stop time.
-					if (order.charAt(i) == 'w'
-							&& (this.setup != Setup.CACHE_LOADER || changes.contains(Change.CLEAR))) {
-						applications.run(0.02);
-					}
-				}
-				actors.values().forEach(Actor::release);
-				actors.values().forEach(Actor::finish);
-				applications.run(0.02);
-				assertThat(read(read)).as("%s reads and %s in the order %s", read, changes, order)
-					.isEqualTo(this.row.get());
-				this.loads.set(0);
-				read(read);
-				assertThat(this.loads).as("loads of a value that is cached").hasValue(0);
-			});
-	}
-
-	@Test
-	void aValidValueSurvivesAnObsoleteLoadThatHasStoredNothing() {
-		reads().filter(this.setup::storesNothingIfObsolete).forEach((read) -> {
-			for (Prices writer : List.of(local, remote)) {
-				for (Change change : Change.values()) {
-					forget();
-					Actor obsolete = reader(read);
-					obsolete.step();
-					change.apply(writer, this.row.incrementAndGet());
-					applications.run(0.02);
-					read(read);
-					this.loads.set(0);
-					obsolete.step();
-					assertThat(read(read)).isEqualTo(this.row.get());
-					assertThat(this.loads).as("loads after %s and %s", read, change).hasValue(0);
-				}
-			}
-		});
-	}
-
-	@Test
-	void aSynchronizedLoadDoesNotKeepWhatAnObsoleteOneHasPassedThroughANestedCall() {
-		assumeThat(this.setup).as("a loader cannot read its own cache").isNotEqualTo(Setup.CACHE_LOADER);
-		forget();
-		Actor obsolete = new Actor((pause) -> local.getSynchronized(() -> {
-			int price = query();
-			pause.run();
-			local.get(() -> price);
-			pause.run();
-			return price;
-		}));
-		Actor valid = new Actor((pause) -> local.getSynchronized(() -> {
-			pause.run();
-			int price = local.get(this::query);
-			pause.run();
-			return price;
-		}));
-		obsolete.step();
-		this.row.incrementAndGet();
-		forget();
-		List.of(valid, obsolete, valid, obsolete, valid).forEach(Actor::step);
-		Stream.of(valid, obsolete).forEach(Actor::finish);
-		assertThat(read(Read.PLAIN)).isEqualTo(this.row.get());
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void whatAnObsoleteSynchronizedLoadPutsInATransactionDoesNotStay(boolean isDirect) {
-		assumeThat(this.setup).as("a loader cannot write its own cache").isNotEqualTo(Setup.CACHE_LOADER);
-		forget();
-		inTransaction(() -> local.getSynchronized(() -> {
-			int price = this.row.getAndIncrement();
-			Caller.onAnotherThread(remote::evict);
-			applications.run(0.02);
-			if (isDirect) {
-				shared.put("tea", price);
-				return price;
-			}
-			return local.get(() -> price);
-		}));
-		assertThat(read(Read.PLAIN)).isEqualTo(this.row.get());
-	}
 
 	private static void inTransaction(Runnable work) {
 		new TransactionTemplate(new SharedCachesTests.NoTransactions()).executeWithoutResult((status) -> work.run());
@@ -282,6 +157,154 @@ class CacheContractTests {
 		}));
 	}
 
+	/** Starts the two instances once for each setup. */
+	abstract static class TwoInstances {
+
+		@Parameter
+		Setup setup;
+
+		@BeforeParameterizedClassInvocation
+		static void start(Setup setup) {
+			applications = new SimulatedApplications();
+			String[] arguments = { "--gossip.cache.names=prices", "--gossip.cache.managers=local", "--setup=" + setup };
+			ConfigurableApplicationContext context = applications.start(Shop.class, arguments);
+			local = context.getBean(Prices.class);
+			shared = context.getBean("local", CacheManager.class).getCache("prices");
+			remote = applications.start(Shop.class, arguments).getBean(Prices.class);
+		}
+
+		@AfterParameterizedClassInvocation(injectArguments = false)
+		static void stop() {
+			applications.close();
+		}
+
+		Stream<Read> reads() {
+			return Stream.of(Read.values()).filter(this.setup::supports);
+		}
+
+	}
+
+	@Nested
+	@ParameterizedClass
+	@EnumSource
+	class WithEverySetup extends TwoInstances {
+
+		@Test
+		void nothingIsStaleAfterALocalChangeInAnyOrder() {
+			reads().forEach(
+					(read) -> Stream.concat(SINGLE.stream(), DOUBLE.stream().filter((unused) -> read == Read.PLAIN))
+						.forEach((changes) -> playAllOrders(read, local, changes)));
+		}
+
+		@Test
+		void nothingIsStaleAfterARemoteChangeInAnyOrder() {
+			reads().forEach((read) -> SINGLE.forEach((changes) -> playAllOrders(read, remote, changes)));
+		}
+
+		/**
+		 * A reader queries and stores. The writer ends with the commit and its callbacks.
+		 */
+		private void playAllOrders(Read read, Prices writer, List<Change> changes) {
+			orders("aabb" + "w".repeat(changes.size() + 2)).filter((order) -> order.indexOf('a') < order.indexOf('b'))
+				.forEach((order) -> {
+					forget();
+					Map<Character, Actor> actors = Map.of('a', reader(read), 'b', reader(read), 'w',
+							writer(writer, changes));
+					// The rest of an order that blocks is left to the threads.
+					for (int i = 0; i < order.length() && actors.get(order.charAt(i)).step(); i++) {
+						// In the simulator, an eviction that waits for a CacheLoader
+						// would
+						// stop time.
+						if (order.charAt(i) == 'w'
+								&& (this.setup != Setup.CACHE_LOADER || changes.contains(Change.CLEAR))) {
+							applications.run(0.02);
+						}
+					}
+					actors.values().forEach(Actor::release);
+					actors.values().forEach(Actor::finish);
+					applications.run(0.02);
+					assertThat(read(read)).as("%s reads and %s in the order %s", read, changes, order)
+						.isEqualTo(CacheContractTests.this.row.get());
+					CacheContractTests.this.loads.set(0);
+					read(read);
+					assertThat(CacheContractTests.this.loads).as("loads of a value that is cached").hasValue(0);
+				});
+		}
+
+	}
+
+	/**
+	 * A {@code CacheLoader} can neither read nor write its own cache, and the cache
+	 * always stores its result.
+	 */
+	@Nested
+	@ParameterizedClass
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CACHE_LOADER")
+	class WithoutACacheLoader extends TwoInstances {
+
+		@Test
+		void aValidValueSurvivesAnObsoleteLoadThatHasStoredNothing() {
+			reads().filter(this.setup::storesNothingIfObsolete).forEach((read) -> {
+				for (Prices writer : List.of(local, remote)) {
+					for (Change change : Change.values()) {
+						forget();
+						Actor obsolete = reader(read);
+						obsolete.step();
+						change.apply(writer, CacheContractTests.this.row.incrementAndGet());
+						applications.run(0.02);
+						read(read);
+						CacheContractTests.this.loads.set(0);
+						obsolete.step();
+						assertThat(read(read)).isEqualTo(CacheContractTests.this.row.get());
+						assertThat(CacheContractTests.this.loads).as("loads after %s and %s", read, change).hasValue(0);
+					}
+				}
+			});
+		}
+
+		@Test
+		void aSynchronizedLoadDoesNotKeepWhatAnObsoleteOneHasPassedThroughANestedCall() {
+			forget();
+			Actor obsolete = new Actor((pause) -> local.getSynchronized(() -> {
+				int price = query();
+				pause.run();
+				local.get(() -> price);
+				pause.run();
+				return price;
+			}));
+			Actor valid = new Actor((pause) -> local.getSynchronized(() -> {
+				pause.run();
+				int price = local.get(CacheContractTests.this::query);
+				pause.run();
+				return price;
+			}));
+			obsolete.step();
+			CacheContractTests.this.row.incrementAndGet();
+			forget();
+			List.of(valid, obsolete, valid, obsolete, valid).forEach(Actor::step);
+			Stream.of(valid, obsolete).forEach(Actor::finish);
+			assertThat(read(Read.PLAIN)).isEqualTo(CacheContractTests.this.row.get());
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { true, false })
+		void whatAnObsoleteSynchronizedLoadPutsInATransactionDoesNotStay(boolean isDirect) {
+			forget();
+			inTransaction(() -> local.getSynchronized(() -> {
+				int price = CacheContractTests.this.row.getAndIncrement();
+				Caller.onAnotherThread(remote::evict);
+				applications.run(0.02);
+				if (isDirect) {
+					shared.put("tea", price);
+					return price;
+				}
+				return local.get(() -> price);
+			}));
+			assertThat(read(Read.PLAIN)).isEqualTo(CacheContractTests.this.row.get());
+		}
+
+	}
+
 	enum Read {
 
 		PLAIN, SYNC, FUTURE, SYNC_FUTURE, DIRECT
@@ -318,7 +341,7 @@ class CacheContractTests {
 
 		/** In the other cases, the library cannot know what a load has stored. */
 		boolean storesNothingIfObsolete(Read read) {
-			return this != CACHE_LOADER && (read == Read.SYNC || (read == Read.PLAIN && this != TWO_LEVELS));
+			return read == Read.SYNC || (read == Read.PLAIN && this != TWO_LEVELS);
 		}
 
 		CacheManager create() {
