@@ -58,16 +58,14 @@ class GoldenInvalidationsTests {
 		this.golden.assertMatches("invalidations-v1");
 	}
 
-	/**
-	 * An earlier version sends such a key, which must cause a clear rather than a guess.
-	 */
+	/** A key that cannot be decoded must cause a clear rather than a guess. */
 	private void keepRecordWithoutComponents() {
-		Invalidation earlier = Invalidation.CODEC.decode(Golden.bytes("invalidations-v1", "keys.composite"));
+		Invalidation recorded = Invalidation.CODEC.decode(Golden.bytes("invalidations-v1", "keys.composite"));
 		KeyCodec codec = new KeyCodec();
 		codec.use(List.of(DayOfWeek.MONDAY, new Product("tea")));
-		assertThat(codec.decode(earlier.keys().get(0))).isEqualTo(DayOfWeek.MONDAY);
-		assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(earlier.keys().get(1)));
-		add("keys.composite", earlier);
+		assertThat(codec.decode(recorded.keys().get(0))).isEqualTo(DayOfWeek.MONDAY);
+		assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(recorded.keys().get(1)));
+		add("keys.composite", recorded);
 	}
 
 	private record Product(String name) {
