@@ -1,23 +1,21 @@
 package io.gossip.boot.values;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest valid settings that the cluster values below one prefix result in.
@@ -33,9 +31,6 @@ final class Binding<T extends Record> {
 	private static final int MAX_NAMED = 5;
 
 	private static final int MAX_RETRIED_AT_ONCE = 10;
-
-	/** Among more doubtful keys than this, the invalid ones are sought by bisection. */
-	private static final int MAX_TRIED_SINGLY = 10;
 
 	private final ClusterValues values;
 
@@ -176,38 +171,9 @@ final class Binding<T extends Record> {
 		return true;
 	}
 
-	/**
-	 * Accepts as many changes as possible. Keys may be valid only together, so they are
-	 * first tried all at once, without those to which the failure points, then in halves
-	 * if they are many, and then without each one in turn.
-	 */
+	@SuppressWarnings("ReferenceEquality")
 	private State<T> rebind(State<T> old, Map<String, ClusterValue> wanted, Predicate<String> isTried) {
-		Attempts attempts = new Attempts(old, wanted);
-		Set<String> changed = new TreeSet<>(wanted.keySet());
-		changed.addAll(old.accepted.keySet());
-		changed.removeIf(isTried.negate().or(attempts::isAccepted));
-		Set<String> together = new TreeSet<>(changed);
-		List<Set<String>> doubtful = new ArrayList<>(List.of(together));
-		for (List<Fault> faults = attempts.accept(together); !faults.isEmpty(); faults = attempts.accept(together)) {
-			for (Fault fault : faults) {
-				together.removeAll(fault.keys());
-				if (fault.keys().size() > 1) {
-					doubtful.add(fault.keys());
-				}
-				else if (doubtful.size() == 1) {
-					// It has failed in the presence of all keys that might make it valid.
-					changed.removeAll(fault.keys());
-				}
-			}
-		}
-		doubtful.forEach(attempts::acceptMost);
-		for (int before = -1; before != changed.size();) {
-			before = changed.size();
-			changed.stream().filter((key) -> !attempts.isAccepted(key)).forEach((key) -> attempts.accept(Set.of(key)));
-			changed.removeIf(attempts::isAccepted);
-		}
-		attempts.reasons.keySet().removeIf(attempts::isAccepted);
-		return new State<>(wanted, attempts.accepted, attempts.reasons, attempts.bound);
+		return new ValidKeySearch<>(this.binder, old, wanted, () -> this.state != old).run(isTried);
 	}
 
 	private static String describe(String key, @Nullable ClusterValue value, @Nullable String reason) {
@@ -235,89 +201,8 @@ final class Binding<T extends Record> {
 	 * @param reasons why the other changes were rejected
 	 * @param bound the settings
 	 */
-	private record State<T extends Record>(Map<String, ClusterValue> wanted, Map<String, String> accepted,
+	record State<T extends Record>(Map<String, ClusterValue> wanted, Map<String, String> accepted,
 			Map<String, String> reasons, RecordBinder.Bound<T> bound) {
-	}
-
-	private final class Attempts {
-
-		private final State<T> old;
-
-		private final Map<String, String> wanted = new HashMap<>();
-
-		private final Map<String, String> reasons;
-
-		private Map<String, String> accepted;
-
-		private RecordBinder.Bound<T> bound;
-
-		private Attempts(State<T> old, Map<String, ClusterValue> wanted) {
-			wanted.forEach((key, value) -> this.wanted.put(key, value.value()));
-			this.old = old;
-			this.reasons = new HashMap<>(old.reasons);
-			this.accepted = old.accepted;
-			this.bound = old.bound;
-		}
-
-		private boolean isAccepted(String key) {
-			return Objects.equals(this.wanted.get(key), this.accepted.get(key));
-		}
-
-		private void acceptInHalves(List<String> keys) {
-			if (keys.size() > 1 && !keys.stream().allMatch(this::isAccepted)) {
-				for (List<String> half : List.of(keys.subList(0, keys.size() / 2),
-						keys.subList(keys.size() / 2, keys.size()))) {
-					accept(new TreeSet<>(half));
-					acceptInHalves(half);
-				}
-			}
-		}
-
-		private void acceptMost(Set<String> keys) {
-			Set<String> rest = new TreeSet<>(keys);
-			if (keys.size() > MAX_TRIED_SINGLY) {
-				acceptInHalves(List.copyOf(rest));
-				rest.removeIf(this::isAccepted);
-				// The halves may have separated keys that are valid only together.
-				accept(rest);
-			}
-			acceptAllButOne(rest);
-		}
-
-		private void acceptAllButOne(Set<String> keys) {
-			for (String suspect : keys) {
-				if (keys.stream().anyMatch(this::isAccepted)) {
-					return;
-				}
-				Set<String> others = new TreeSet<>(keys);
-				others.remove(suspect);
-				accept(others);
-			}
-		}
-
-		/** Accepts all keys or none, and returns the faults that it could locate. */
-		@SuppressWarnings("ReferenceEquality")
-		private List<Fault> accept(Set<String> keys) {
-			// Once the state has been replaced, the result would be thrown away.
-			if (keys.isEmpty() || Binding.this.state != this.old) {
-				return List.of();
-			}
-			Map<String, String> candidate = new TreeMap<>(this.accepted);
-			keys.forEach((key) -> candidate.compute(key, (same, text) -> this.wanted.get(key)));
-			try {
-				this.bound = Binding.this.binder.bind(candidate);
-				this.accepted = candidate;
-				return List.of();
-			}
-			catch (RuntimeException ex) {
-				String reason = Fault.reasonOf(ex);
-				keys.forEach((key) -> this.reasons.put(key, reason));
-				List<Fault> faults = Fault.allOf(ex, keys);
-				faults.forEach((fault) -> fault.keys().forEach((key) -> this.reasons.put(key, fault.reason())));
-				return faults;
-			}
-		}
-
 	}
 
 }
