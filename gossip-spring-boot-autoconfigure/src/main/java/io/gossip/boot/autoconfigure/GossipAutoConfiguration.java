@@ -191,8 +191,10 @@ public final class GossipAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	GossipLifecycle gossipLifecycleBean(GossipNode node, NodeStarter starter,
-			ObjectProvider<MemberMetadataContributor> contributors, ConfigurableApplicationContext context) {
-		return new GossipLifecycle(node, starter, contributors.orderedStream().toList(), workTimeout(context), context);
+			ObjectProvider<MemberMetadataContributor> contributors, GossipProperties properties,
+			ConfigurableApplicationContext context) {
+		return new GossipLifecycle(node, starter, contributors.orderedStream().toList(), workTimeout(context),
+				properties, context);
 	}
 
 	@Bean

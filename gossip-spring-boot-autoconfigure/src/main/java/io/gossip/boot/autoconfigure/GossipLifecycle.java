@@ -81,13 +81,13 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 	private volatile boolean isDrained;
 
 	GossipLifecycle(GossipNode node, NodeStarter starter, List<MemberMetadataContributor> contributors,
-			Duration workTimeout, ConfigurableApplicationContext context) {
+			Duration workTimeout, GossipProperties properties, ConfigurableApplicationContext context) {
 		this.node = node;
 		this.starter = starter;
 		this.contributors = contributors;
 		this.workTimeout = workTimeout;
 		this.context = context;
-		this.check = new StrayInstanceCheck(node, context.getEnvironment());
+		this.check = new StrayInstanceCheck(node, properties, context.getEnvironment());
 		context.addApplicationListener(this.check);
 	}
 

@@ -1,27 +1,19 @@
 package io.gossip.boot.autoconfigure;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
-
-import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.context.ApplicationListener;
-import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Fails the start of an instance that would work beside its cluster instead of in it. The
@@ -32,14 +24,17 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 
 	private final GossipNode node;
 
+	private final SeedsProperty seeds;
+
 	private final Environment environment;
 
 	private final AtomicBoolean hasBeenReady = new AtomicBoolean();
 
 	private volatile boolean isRefusalTolerated;
 
-	StrayInstanceCheck(GossipNode node, Environment environment) {
+	StrayInstanceCheck(GossipNode node, GossipProperties properties, Environment environment) {
 		this.node = node;
+		this.seeds = new SeedsProperty(properties.seeds(), environment);
 		this.environment = environment;
 	}
 
@@ -63,16 +58,12 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	 * a deployment on virtual machines, where nothing else shows it.
 	 */
 	void checkSeeds() {
-		List<String> seeds = Binder.get(this.environment)
-			.bind("gossip.seeds", Bindable.listOf(String.class))
-			.orElse(null);
-		if (seeds == null || !this.node.lacksRemoteSeeds()) {
+		if (!this.node.lacksRemoteSeeds() || !this.seeds.hasUnsetVariable()) {
 			return;
 		}
-		boolean isUnset = seeds.isEmpty() ? areSeedsOfAVariable() : seeds.stream().anyMatch(String::isBlank);
-		boolean hasOnlyAKey = seeds.stream().allMatch(String::isBlank) && this.node.config().isEncrypted()
+		boolean hasOnlyAKey = this.seeds.isBlank() && this.node.config().isEncrypted()
 				&& !TestIsolation.isActive(this.environment);
-		if (isUnset && (hasOnlyAKey || Deployment.isCertain(this.environment))) {
+		if (hasOnlyAKey || Deployment.isCertain(this.environment)) {
 			this.node.halt();
 			throw new MissingRequirementException(
 					"The property gossip.seeds is empty or has an empty entry, and names no other host, so this"
@@ -80,19 +71,6 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 					"Set the variable that it refers to. If this is the only seed, let it name this host. If it"
 							+ " is not deployed, remove the property.");
 		}
-	}
-
-	/** An empty text that somebody has written is no mistake. */
-	private boolean areSeedsOfAVariable() {
-		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
-			ConfigurationProperty property = source
-				.getConfigurationProperty(ConfigurationPropertyName.of("gossip.seeds"));
-			if (property != null) {
-				return property.getValue().toString().contains("${")
-						|| source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
-			}
-		}
-		return false;
 	}
 
 	/** Throws if the node has stopped with an error, from which it will not recover. */
