@@ -1,14 +1,8 @@
 package io.gossip.internal.transport;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.gossip.Address;
-import io.gossip.internal.crypto.ConnectionCipher;
-import io.gossip.internal.runtime.SendErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -17,6 +11,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import org.jspecify.annotations.Nullable;
+
+import io.gossip.Address;
+import io.gossip.internal.crypto.ConnectionCipher;
 
 /**
  * One TCP connection between this node and a peer. Either side may have opened it. It
@@ -27,10 +24,6 @@ import org.jspecify.annotations.Nullable;
  * A write succeeds even if a middlebox has forgotten the connection, so only received
  * bytes prove that it is alive. A side that has received frames and has nothing to send
  * therefore acknowledges them with an empty frame.
- *
- * <p>
- * Netty keeps what it cannot write yet in direct memory, and blocks the event loop if
- * that runs out. Frames therefore wait on the heap, and reach the channel in batches.
  */
 final class TcpConnection extends ChannelInboundHandlerAdapter {
 
@@ -46,7 +39,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	private final FrameAssembler assembler;
 
-	private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
+	private final WriteQueue writes;
 
 	private @Nullable Channel channel;
 
@@ -60,19 +53,6 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	private BooleanSupplier isOutdated = () -> false;
 
 	private int outdatedSweeps;
-
-	private int unsentBytes;
-
-	/** The part of {@link #unsentBytes} that the channel has. */
-	private int channelBytes;
-
-	/** Whether the first waiting frame is encrypted, and may be partly written. */
-	private boolean isFirstBegun;
-
-	private boolean isWriting;
-
-	/** What follows once all waiting frames are written. */
-	private final List<Runnable> afterWrites = new ArrayList<>();
 
 	private long lastUsedNanos = System.nanoTime();
 
@@ -102,23 +82,6 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	}
 
-	/**
-	 * A frame to send. If it carries a direct message, the result is completed when the
-	 * frame is sent.
-	 */
-	private record Frame(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
-
-		void lose() {
-			this.bytes.release();
-			loseResult();
-		}
-
-		void loseResult() {
-			SendErrors.lose(this.result, "the receiver cannot be reached, or the connection to it broke");
-		}
-
-	}
-
 	TcpConnection(TcpEndpoint endpoint, ConnectionSecurity security, Address remote, boolean isInbound,
 			int maxFrameSize) {
 		this.endpoint = endpoint;
@@ -127,6 +90,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		this.isInbound = isInbound;
 		this.handshake = new ConnectionHandshake(security, remote, !isInbound, this::writeUnframed);
 		this.assembler = new FrameAssembler(maxFrameSize);
+		this.writes = new WriteQueue(this, endpoint, security.overheadBytes());
 	}
 
 	State state() {
@@ -148,7 +112,11 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	int unsentBytes() {
-		return this.unsentBytes;
+		return this.writes.unsentBytes();
+	}
+
+	void markUsed() {
+		this.lastUsedNanos = System.nanoTime();
 	}
 
 	long idleNanos(long nowNanos) {
@@ -160,7 +128,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 * connection loses nothing.
 	 */
 	boolean isQuiet() {
-		return this.state == State.OPEN && this.unsentBytes == 0 && this.assembler.bytesHeld() == 0;
+		return this.state == State.OPEN && this.writes.unsentBytes() == 0 && this.assembler.bytesHeld() == 0;
 	}
 
 	/**
@@ -201,7 +169,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	private void open() {
 		this.state = State.OPEN;
-		this.lastUsedNanos = System.nanoTime();
+		markUsed();
 		flush();
 	}
 
@@ -230,103 +198,29 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 * is sent or lost.
 	 */
 	void send(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
-		this.unsentBytes += bytes.readableBytes();
-		this.waiting.add(new Frame(bytes, result));
+		this.writes.add(bytes, result);
 	}
 
-	/** Hands the channel as much as it may hold. A write that fails at once reenters. */
-	private void writeWaiting() {
-		Channel open = this.channel;
-		if (this.isWriting || open == null || this.state == State.HANDSHAKE) {
-			return;
-		}
-		this.isWriting = true;
-		try {
-			while (!this.waiting.isEmpty() && this.endpoint.roomInChannel(this.channelBytes) > 0) {
-				writeBatch(open);
-			}
-		}
-		finally {
-			this.isWriting = false;
-		}
-		while (this.waiting.isEmpty() && !this.afterWrites.isEmpty()) {
-			Runnable action = this.afterWrites.remove(0);
-			open.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> action.run());
-		}
-	}
-
-	/** Encrypts the first frame, or drops it and returns false. */
-	private boolean beginFirst() {
-		Frame frame = this.waiting.element();
-		int bytes = frame.bytes.readableBytes();
+	/**
+	 * Encrypts a frame in place, just before its first byte is written.
+	 * @return false if the frame must be dropped, because it is not meant for the peer
+	 */
+	boolean prepare(ByteBuf frame) {
 		if (!isForPeer(frame)) {
-			release(bytes);
-			this.waiting.remove().lose();
 			return false;
 		}
 		this.lastFrame = LastFrame.SENT;
 		this.unacknowledgedSweeps = Math.max(this.unacknowledgedSweeps, 0);
 		ConnectionCipher cipher = this.handshake.cipher();
 		if (cipher != null) {
-			encrypt(cipher, frame.bytes);
-			release(bytes - frame.bytes.readableBytes());
+			encrypt(cipher, frame);
 		}
-		this.isFirstBegun = true;
 		return true;
 	}
 
-	/** Copies frames into one buffer, of which the first and the last may be parts. */
-	private void writeBatch(Channel open) {
-		int mostBytes = this.unsentBytes - this.channelBytes + this.waiting.size() * this.security.overheadBytes();
-		int room = Math.min(this.endpoint.roomInChannel(this.channelBytes), mostBytes);
-		ByteBuf batch = open.alloc().ioBuffer(room, room);
-		List<Frame> finished = new ArrayList<>();
-		while (batch.isWritable() && !this.waiting.isEmpty()) {
-			if (this.isFirstBegun || beginFirst()) {
-				ByteBuf first = this.waiting.element().bytes;
-				batch.writeBytes(first, Math.min(first.readableBytes(), batch.writableBytes()));
-				if (!first.isReadable()) {
-					first.release();
-					finished.add(this.waiting.remove());
-					this.isFirstBegun = false;
-				}
-			}
-		}
-		int bytes = batch.readableBytes();
-		this.channelBytes += bytes;
-		this.endpoint.countInChannels(bytes);
-		open.write(batch).addListener((future) -> onWritten(future.isSuccess(), bytes, finished));
-	}
-
-	private void onWritten(boolean isSuccess, int bytes, List<Frame> finished) {
-		this.channelBytes -= bytes;
-		this.endpoint.countInChannels(-bytes);
-		if (!isSuccess) {
-			finished.forEach(Frame::loseResult);
-			return;
-		}
-		this.lastUsedNanos = System.nanoTime();
-		release(bytes);
-		for (Frame frame : finished) {
-			if (frame.result != null) {
-				frame.result.complete(null);
-			}
-		}
-		if (this.channelBytes == 0 && !this.waiting.isEmpty()) {
-			flush();
-		}
-	}
-
-	private boolean isForPeer(Frame frame) {
-		return this.peer == null || this.peer.identity()
-			.isReceiver(frame.bytes.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice());
-	}
-
-	private void release(int bytes) {
-		if (this.state != State.CLOSED) {
-			this.unsentBytes -= bytes;
-			this.endpoint.release(bytes);
-		}
+	private boolean isForPeer(ByteBuf frame) {
+		return this.peer == null
+				|| this.peer.identity().isReceiver(frame.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice());
 	}
 
 	/** Replaces the content of a frame with its encrypted form. */
@@ -340,7 +234,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	void flush() {
 		if ((this.state == State.OPEN || this.state == State.DRAINING) && this.channel != null) {
-			writeWaiting();
+			this.writes.writeTo(this.channel);
 			this.channel.flush();
 		}
 	}
@@ -361,13 +255,13 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	/** Sends an empty frame, which keeps the connection from being idle. */
 	void keepAlive() {
-		this.lastUsedNanos = System.nanoTime();
+		markUsed();
 		writeUnframed(new byte[FrameAssembler.LENGTH_BYTES]);
 	}
 
 	private void writeUnframed(byte[] bytes) {
 		// Within a frame, the rest of that frame has to serve as the sign of life.
-		if (this.channel != null && !this.isFirstBegun) {
+		if (this.channel != null && !this.writes.isWithinFrame()) {
 			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
 		}
 	}
@@ -392,9 +286,11 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private void afterWrites(Runnable action) {
-		this.afterWrites.add(action);
-		writeWaiting();
+		this.writes.afterWrites(action);
 		if (this.channel != null) {
+			if (this.state != State.HANDSHAKE) {
+				this.writes.writeTo(this.channel);
+			}
 			this.channel.flush();
 		}
 	}
@@ -410,10 +306,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 * the kernel does for a process that has ended
 	 */
 	void close(boolean isAbrupt) {
-		release(this.unsentBytes);
 		this.state = State.CLOSED;
-		this.waiting.forEach(Frame::lose);
-		this.waiting.clear();
+		this.writes.close();
 		if (this.channel != null) {
 			ChannelHandlerContext first = this.channel.pipeline().firstContext();
 			ClosedQuietly.close((isAbrupt && first != null) ? first : this.channel);
@@ -450,7 +344,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	private void readFrames(ByteBuf bytes) {
 		if (this.peer != null) {
 			// Only TLS authenticates empty frames, which may therefore count as use.
-			this.lastUsedNanos = System.nanoTime();
+			markUsed();
 		}
 		if (!this.assembler.feed(bytes, this.endpoint.receiveScratch(), this::onFrame)) {
 			end(CloseReason.OVERSIZE);
@@ -482,7 +376,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 			return false;
 		}
 		this.lastFrame = LastFrame.RECEIVED;
-		this.lastUsedNanos = System.nanoTime();
+		markUsed();
 		this.endpoint.received(this, buffer, offset, length);
 		return this.state != State.CLOSED;
 	}
