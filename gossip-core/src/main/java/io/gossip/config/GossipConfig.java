@@ -2,6 +2,7 @@ package io.gossip.config;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -36,10 +37,13 @@ public final class GossipConfig {
 
 	private final @Nullable Supplier<SSLContext> sslContext;
 
+	private final Supplier<List<String>> cipherSuites;
+
 	private GossipConfig(Builder builder) {
 		this.values = Map.copyOf(builder.values);
 		this.preset = ((Preset) this.values.getOrDefault(Settings.PRESET, Preset.LAN)).defaults();
 		this.sslContext = builder.sslContext;
+		this.cipherSuites = builder.cipherSuites;
 	}
 
 	/** Returns the default configuration, which has no key and suits a single host. */
@@ -57,6 +61,7 @@ public final class GossipConfig {
 		Builder builder = new Builder();
 		builder.values.putAll(this.values);
 		builder.sslContext = this.sslContext;
+		builder.cipherSuites = this.cipherSuites;
 		return builder;
 	}
 
@@ -95,6 +100,15 @@ public final class GossipConfig {
 	/** Returns the source of this node's certificate, or empty if it has none. */
 	public Optional<Supplier<SSLContext>> sslContext() {
 		return Optional.ofNullable(this.sslContext);
+	}
+
+	/**
+	 * Returns the cipher suites to which TLS is now limited, or none for the defaults.
+	 * @hidden
+	 */
+	@Internal
+	public List<String> cipherSuites() {
+		return this.cipherSuites.get();
 	}
 
 	/** Returns whether the node encrypts its packets, with a key or with certificates. */
@@ -141,6 +155,8 @@ public final class GossipConfig {
 
 		private @Nullable Supplier<SSLContext> sslContext;
 
+		private Supplier<List<String>> cipherSuites = List::of;
+
 		private Builder() {
 		}
 
@@ -177,7 +193,18 @@ public final class GossipConfig {
 		 * certificates.
 		 */
 		public Builder sslContext(@Nullable Supplier<SSLContext> source) {
+			return sslContext(source, List::of);
+		}
+
+		/**
+		 * Uses certificates with a limit on the cipher suites, for which an
+		 * {@link SSLContext} has no setting. The node asks for both together.
+		 * @hidden
+		 */
+		@Internal
+		public Builder sslContext(@Nullable Supplier<SSLContext> source, Supplier<List<String>> cipherSuites) {
 			this.sslContext = source;
+			this.cipherSuites = cipherSuites;
 			return this;
 		}
 

@@ -48,7 +48,8 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	 */
 	public boolean isReplaced() {
 		try {
-			return !this.current.context().equals(this.contexts.get());
+			return !this.current.context().equals(this.contexts.get())
+					|| !this.current.cipherSuites().equals(this.node.cipherSuites());
 		}
 		catch (RuntimeException ex) {
 			// The refresh meets the same exception, and reports it.

@@ -24,9 +24,10 @@ import io.gossip.internal.text.Names;
  * The certificate with which a node opens and accepts connections.
  *
  * @param context creates the TLS engines
+ * @param cipherSuites those to which the engines are limited, or none for the defaults
  * @param chain the certificate itself, followed by those of its issuers
  */
-public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
+public record NodeCertificate(SSLContext context, List<String> cipherSuites, List<X509Certificate> chain) {
 
 	private static final String SETTING = "security.ssl.bundle";
 
@@ -44,7 +45,8 @@ public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 	 * @throws InvalidSettingException if other members would refuse the certificate
 	 */
 	public static NodeCertificate of(SSLContext context, GossipConfig node, Instant now) {
-		List<X509Certificate> chain = ownChain(context);
+		List<String> cipherSuites = node.cipherSuites();
+		List<X509Certificate> chain = ownChain(context, cipherSuites);
 		try {
 			chain.get(0).checkValidity(Date.from(now));
 		}
@@ -59,13 +61,13 @@ public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 					"must have one for gossip.node.name, which is '" + node.find(Settings.NODE_NAME).orElse(null)
 							+ "': as a subject alternative name of type DNS or URI, without a wildcard");
 		}
-		return new NodeCertificate(context, chain);
+		return new NodeCertificate(context, cipherSuites, chain);
 	}
 
-	private static List<X509Certificate> ownChain(SSLContext context) {
-		SSLEngine opener = engine(context, true);
+	private static List<X509Certificate> ownChain(SSLContext context, List<String> cipherSuites) {
+		SSLEngine opener = engine(context, cipherSuites, true);
 		try {
-			MemoryHandshake.run(opener, engine(context, false));
+			MemoryHandshake.run(opener, engine(context, cipherSuites, false));
 			Certificate[] chain = opener.getSession().getLocalCertificates();
 			if (chain != null && chain[0] instanceof X509Certificate) {
 				return Stream.of(chain).map(X509Certificate.class::cast).toList();
@@ -110,15 +112,18 @@ public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 	 * @param isOpener whether this node opens the connection
 	 */
 	public SSLEngine engine(boolean isOpener) {
-		return engine(this.context, isOpener);
+		return engine(this.context, this.cipherSuites, isOpener);
 	}
 
-	private static SSLEngine engine(SSLContext context, boolean isOpener) {
+	private static SSLEngine engine(SSLContext context, List<String> cipherSuites, boolean isOpener) {
 		// An engine without the address of the peer never asks to resume a session.
 		SSLEngine engine = context.createSSLEngine();
 		engine.setUseClientMode(isOpener);
 		engine.setNeedClientAuth(!isOpener);
 		engine.setEnabledProtocols(PROTOCOLS);
+		if (!cipherSuites.isEmpty()) {
+			engine.setEnabledCipherSuites(cipherSuites.toArray(String[]::new));
+		}
 		return engine;
 	}
 

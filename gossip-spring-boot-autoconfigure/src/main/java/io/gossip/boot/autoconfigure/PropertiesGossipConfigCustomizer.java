@@ -87,7 +87,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 			}
 		}
 		if (StringUtils.hasText(this.sslBundle)) {
-			builder.sslContext(SslBundleContext.of(this.sslBundle, this.bundles));
+			SslBundleContext.of(this.sslBundle, this.bundles).applyTo(builder);
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
 
+import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,12 @@ import org.springframework.boot.ssl.SslBundles;
  * Provides the certificate and the trusted authorities of an SSL bundle to the node. When
  * Spring Boot reloads the bundle, the node uses the new certificate for new TCP streams.
  */
-final class SslBundleContext implements Supplier<SSLContext> {
+final class SslBundleContext {
 
 	/** These suites, unlike earlier ones, name no key exchange. */
 	private static final Pattern TLS_1_3_SUITE = Pattern.compile("TLS_(?!.*_WITH_).*_SHA[0-9]+");
 
-	private volatile Supplier<SSLContext> current;
+	private volatile Supplier<Loaded> current;
 
 	private SslBundleContext(SslBundle bundle) {
 		this.current = contextOf(bundle);
@@ -51,7 +52,7 @@ final class SslBundleContext implements Supplier<SSLContext> {
 	}
 
 	/** The node keeps its old bundle if the result throws, and at its start it fails. */
-	private static Supplier<SSLContext> contextOf(SslBundle bundle) {
+	private static Supplier<Loaded> contextOf(SslBundle bundle) {
 		if (bundle.getStores().getTrustStore() == null && issuers(bundle).equals(issuers(SslBundle.of(null)))) {
 			return () -> {
 				throw new InvalidSettingException("security.ssl.bundle", "a bundle without a truststore",
@@ -61,24 +62,24 @@ final class SslBundleContext implements Supplier<SSLContext> {
 		}
 		SSLContext context = AliasKeyManager.contextOf(bundle);
 		String[] ciphers = bundle.getOptions().getCiphers();
-		return (ciphers != null && ciphers.length > 0) ? restricted(context, List.of(ciphers)) : () -> context;
+		return (ciphers != null && ciphers.length > 0) ? restricted(context, List.of(ciphers))
+				: () -> new Loaded(context, List.of());
 	}
 
 	/** The bundle may also serve HTTPS, and name suites of TLS 1.2 for that. */
-	private static Supplier<SSLContext> restricted(SSLContext context, List<String> ciphers) {
+	private static Supplier<Loaded> restricted(SSLContext context, List<String> ciphers) {
 		List<String> available = Arrays.stream(context.getSupportedSSLParameters().getCipherSuites())
 			.filter(TLS_1_3_SUITE.asMatchPredicate())
 			.toList();
-		String[] usable = ciphers.stream().map(String::strip).filter(available::contains).toArray(String[]::new);
-		if (usable.length == 0) {
+		List<String> usable = ciphers.stream().map(String::strip).filter(available::contains).toList();
+		if (usable.isEmpty()) {
 			return () -> {
 				throw new InvalidSettingException("security.ssl.bundle", "a bundle with the ciphers " + ciphers,
 						"must have one of TLS 1.3 in options.ciphers, because gossip uses no other version: "
 								+ String.join(", ", available));
 			};
 		}
-		SSLContext result = CipherRestriction.apply(context, usable);
-		return () -> result;
+		return () -> new Loaded(context, usable);
 	}
 
 	/** A bundle without stores may have trust managers of its own. */
@@ -89,9 +90,11 @@ final class SslBundleContext implements Supplier<SSLContext> {
 			.collect(Collectors.toSet());
 	}
 
-	@Override
-	public SSLContext get() {
-		return this.current.get();
+	void applyTo(GossipConfig.Builder builder) {
+		builder.sslContext(() -> this.current.get().context(), () -> this.current.get().cipherSuites());
+	}
+
+	private record Loaded(SSLContext context, List<String> cipherSuites) {
 	}
 
 }
