@@ -517,8 +517,12 @@ public final class Revocations implements AutoCloseable {
 	private void enforce() {
 		KnownList current = this.known;
 		boolean hasList = current.isRead() || !current.list().equals(RevocationList.NONE);
-		this.services.refuseCertificates((hasList || this.whenUnconfirmed == WhenUnconfirmed.SERVE)
-				? current.list().revocations().keySet() : null);
+		if (hasList || this.whenUnconfirmed == WhenUnconfirmed.SERVE) {
+			this.services.refuseCertificates(current.list().revocations().keySet());
+		}
+		else {
+			this.services.refuseAllCertificates();
+		}
 		this.services.updateLibraryMetadata(
 				(entries) -> entries.compute(ServiceMetadata.REVOKED, (key, old) -> isRefusing() ? "true" : null));
 	}

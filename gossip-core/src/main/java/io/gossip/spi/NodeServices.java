@@ -198,10 +198,15 @@ public interface NodeServices {
 	 * Excludes the holders of the named certificates from the cluster: the node refuses
 	 * their connections, and closes those that are open. Without certificates, this
 	 * method has no effect.
-	 * @param names all revoked names, which replace those of the last call, or null to
-	 * admit nobody
+	 * @param names all revoked names, which replace those of the last call
 	 */
-	void refuseCertificates(@Nullable Set<String> names);
+	void refuseCertificates(Set<String> names);
+
+	/**
+	 * Admits nobody until the next call of {@link #refuseCertificates}, for a node that
+	 * cannot tell yet who is revoked. Without certificates, this method has no effect.
+	 */
+	void refuseAllCertificates();
 
 	/**
 	 * Sets what each call of the node's {@code start()} runs first. If that throws, the

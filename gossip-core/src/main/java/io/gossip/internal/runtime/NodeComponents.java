@@ -1,8 +1,9 @@
 package io.gossip.internal.runtime;
 
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -21,7 +22,6 @@ import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a node that outlive a restart. {@link NodeRuntime} creates them once, and
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds, ValueSites valueSites,
 		Function<EngineSetup, GossipEngine> engines, Counters counters, Warnings warnings, Callbacks callbacks,
-		NodeCalls calls, NodeMetadata metadata, AtomicReference<@Nullable Set<String>> revoked,
+		NodeCalls calls, NodeMetadata metadata, AtomicReference<RefusedCertificates> refused,
 		SuspicionRate suspicionRate, ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values,
 		NodeGauges gauges, OwnershipContext ownership) {
 

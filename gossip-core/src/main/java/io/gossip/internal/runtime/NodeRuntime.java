@@ -117,9 +117,9 @@ public final class NodeRuntime {
 		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
 		NodeValues values = new NodeValues(scheduler, this.calls, callbacks, adapter);
 		this.components = new NodeComponents(config, scheduler, seeds, valueSites, engines, counters, warnings,
-				callbacks, this.calls, new NodeMetadata(config), new AtomicReference<>(Set.of()),
-				new SuspicionRate(scheduler::nanoTime), events, topics,
-				new Sentinels(config, scheduler, this.cluster, topics), values,
+				callbacks, this.calls, new NodeMetadata(config),
+				new AtomicReference<>(RefusedCertificates.of(Set.of())), new SuspicionRate(scheduler::nanoTime), events,
+				topics, new Sentinels(config, scheduler, this.cluster, topics), values,
 				new NodeGauges(config, scheduler, callbacks, adapter),
 				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view, this.calls,
 						topics.reserved("jobs", Codec.string(), (member) -> false),

@@ -1,10 +1,10 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
@@ -16,7 +16,6 @@ import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
-import org.jspecify.annotations.Nullable;
 
 /** Gives ownership, the monitors and the saved values what they need from one run. */
 record RunAdapter(NodeComponents node, NodeRun run,
@@ -45,7 +44,7 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	@Override
 	public boolean isCertificateRevoked(Member member) {
 		return this.node.config().sslContext().isPresent()
-				&& Objects.requireNonNullElse(this.node.revoked().get(), Set.of()).contains(member.name());
+				&& this.node.refused().get().revoked().contains(member.name());
 	}
 
 	@Override

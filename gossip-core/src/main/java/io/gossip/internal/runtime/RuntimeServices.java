@@ -173,8 +173,13 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
-	public void refuseCertificates(@Nullable Set<String> names) {
-		this.node.revoked().set((names != null) ? Set.copyOf(names) : null);
+	public void refuseCertificates(Set<String> names) {
+		this.node.refused().set(RefusedCertificates.of(names));
+	}
+
+	@Override
+	public void refuseAllCertificates() {
+		this.node.refused().set(RefusedCertificates.ALL);
 	}
 
 	@Override

@@ -93,7 +93,7 @@ final class Startup implements RunListener {
 		this.lookups = (node.seeds() != null) ? lookupsOf(node.seeds(), endpoint) : null;
 		this.joined = joined;
 		this.hasFixedSeeds = node.seeds() instanceof FixedSeeds;
-		this.admitsNobody = () -> this.config.sslContext().isPresent() && node.revoked().get() == null;
+		this.admitsNobody = () -> this.config.sslContext().isPresent() && node.refused().get().isAll();
 	}
 
 	private SeedLookups lookupsOf(SeedProvider provider, Transport.Endpoint endpoint) {

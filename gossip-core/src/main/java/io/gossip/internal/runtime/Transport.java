@@ -1,11 +1,12 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
@@ -19,7 +20,6 @@ import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.seeds.OwnAddresses;
-import org.jspecify.annotations.Nullable;
 
 /** The port through which the runtime sends and receives packets. */
 @FunctionalInterface
@@ -116,10 +116,10 @@ public interface Transport {
 	 * @param log reports addresses, keys and certificates
 	 * @param findings receives the rejected peers, on the node thread
 	 * @param onMoved receives each new advertised address, on the node thread
-	 * @param revoked returns the names whose certificates are refused, or null for all
+	 * @param refused returns the certificates that give no access
 	 */
 	record Host(Inbound inbound, NodeLog log, Consumer<Finding> findings, Consumer<Address> onMoved,
-			Supplier<@Nullable Set<String>> revoked) {
+			Supplier<RefusedCertificates> refused) {
 	}
 
 }

@@ -108,7 +108,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 		CertificateWatch watch = new CertificateWatch(source, background, Clock.systemUTC(), host.log());
 		this.certificateTimer = this.scheduler.loop()
 			.scheduleWithFixedDelay(watch::onTimer, 0, CERTIFICATE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-		return new TlsConnections(source, this.config.get(Settings.CLUSTER), background, host.revoked(), rejected);
+		return new TlsConnections(source, this.config.get(Settings.CLUSTER), background, host.refused(), rejected);
 	}
 
 	private Sockets sockets() {

@@ -3,7 +3,6 @@ package io.gossip.internal.transport;
 import java.io.IOException;
 import java.security.cert.Certificate;
 import java.time.Instant;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -13,11 +12,6 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-import io.gossip.Address;
-import io.gossip.internal.security.NodeCertificate;
-import io.gossip.internal.security.PeerIdentity;
-import io.gossip.internal.security.RejectedPeers;
-import io.gossip.internal.support.FairExecutor;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -29,6 +23,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import org.jspecify.annotations.Nullable;
+
+import io.gossip.Address;
+import io.gossip.internal.runtime.RefusedCertificates;
+import io.gossip.internal.security.NodeCertificate;
+import io.gossip.internal.security.PeerIdentity;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.support.FairExecutor;
 
 /**
  * Begins the connections of a node with a TLS handshake, in which both sides show their
@@ -49,7 +50,7 @@ final class TlsConnections {
 
 	private final FairExecutor<Address> executor;
 
-	private final Supplier<@Nullable Set<String>> revoked;
+	private final Supplier<RefusedCertificates> refused;
 
 	private final RejectedPeers rejected;
 
@@ -59,15 +60,15 @@ final class TlsConnections {
 	 * @param cluster the name of the cluster
 	 * @param executor checks certificates and computes signatures, which takes
 	 * milliseconds and would delay probes on the event loop
-	 * @param revoked returns the names whose certificates are refused, or null for all
+	 * @param refused returns the certificates that give no access
 	 * @param rejected reports the peers with which a handshake fails
 	 */
 	TlsConnections(Supplier<NodeCertificate> certificate, String cluster, Executor executor,
-			Supplier<@Nullable Set<String>> revoked, RejectedPeers rejected) {
+			Supplier<RefusedCertificates> refused, RejectedPeers rejected) {
 		this.certificate = certificate;
 		this.cluster = cluster;
 		this.executor = new FairExecutor<>(executor, MAX_HANDSHAKES);
-		this.revoked = revoked;
+		this.refused = refused;
 		this.rejected = rejected;
 	}
 
@@ -120,9 +121,9 @@ final class TlsConnections {
 
 		/** Returns why the peer has no access, or null. */
 		@Nullable String findProblem() {
-			Set<String> names = TlsConnections.this.revoked.get();
-			return (names != null) ? this.identity.findProblem(Instant.now(), names)
-					: "cannot be checked until this node has read the revocation store";
+			RefusedCertificates current = TlsConnections.this.refused.get();
+			return current.isAll() ? "cannot be checked until this node has read the revocation store"
+					: this.identity.findProblem(Instant.now(), current.revoked());
 		}
 
 		/** Tells the peer that no further frames follow, which a crash cannot do. */
