@@ -132,8 +132,8 @@ public final class RejectedPeers {
 	public void notEncrypted(Address peer, boolean isAsked) {
 		if (this.keys.isLocal()) {
 			// This counts as a refusal, because no step of an upgrade is under way.
-			report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), "Cannot communicate with " + peer
-					+ ": it does not encrypt, like an earlier version of the library or an isolated test." + WAYS);
+			report(peer, DropReason.UNKNOWN_KEY, contact(isAsked),
+					"Cannot communicate with " + peer + ": it does not encrypt, like an isolated test." + WAYS);
 		}
 		else {
 			report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),
