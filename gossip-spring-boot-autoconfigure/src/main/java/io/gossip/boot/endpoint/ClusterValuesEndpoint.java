@@ -38,8 +38,6 @@ class ClusterValuesEndpoint {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
-	private static final int STATUS_ACCEPTED = 202;
-
 	private final GossipNode node;
 
 	/** Null if the application has replaced the {@link TypedValues}. */
@@ -83,18 +81,17 @@ class ClusterValuesEndpoint {
 	 * @param force whether to store what seems to be a mistake
 	 */
 	@WriteOperation
-	public WebEndpointResponse<Map<String, String>> put(SecurityContext context,
+	public WebEndpointResponse<Object> put(SecurityContext context,
 			@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String value, @Nullable String key,
 			@Nullable Boolean force) {
 		if (value == null) {
-			return problem("The body must be a JSON object such as {\"value\": \"text\"}",
-					WebEndpointResponse.STATUS_BAD_REQUEST);
+			return Answers.badRequest("The body must be a JSON object such as {\"value\": \"text\"}");
 		}
 		return change(context, path, key, value, !Boolean.TRUE.equals(force));
 	}
 
 	@DeleteOperation
-	public WebEndpointResponse<Map<String, String>> remove(SecurityContext context,
+	public WebEndpointResponse<Object> remove(SecurityContext context,
 			@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String key) {
 		return change(context, path, key, null, /* isChecked= */ false);
 	}
@@ -104,17 +101,12 @@ class ClusterValuesEndpoint {
 		return (joined.isEmpty() && key != null) ? key : joined;
 	}
 
-	private static WebEndpointResponse<Map<String, String>> problem(String problem, int status) {
-		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)), status);
-	}
-
-	private WebEndpointResponse<Map<String, String>> change(SecurityContext context, String[] path,
-			@Nullable String givenKey, @Nullable String value, boolean isChecked) {
+	private WebEndpointResponse<Object> change(SecurityContext context, String[] path, @Nullable String givenKey,
+			@Nullable String value, boolean isChecked) {
 		String key = keyOf(path, givenKey);
 		if (givenKey != null && !givenKey.equals(key)) {
-			return problem(
-					"The path has the key '" + key + "', but \"key\" is '" + givenKey + "'. Give only one of them",
-					WebEndpointResponse.STATUS_BAD_REQUEST);
+			return Answers.badRequest(
+					"The path has the key '" + key + "', but \"key\" is '" + givenKey + "'. Give only one of them");
 		}
 		Principal principal = context.getPrincipal();
 		String user = (principal != null) ? principal.getName() : null;
@@ -123,16 +115,15 @@ class ClusterValuesEndpoint {
 			Optional<String> mistake = (isChecked && value != null && this.records != null)
 					? this.records.findMistake(key, value) : Optional.empty();
 			if (mistake.isPresent()) {
-				return problem(mistake.get() + ". To store it all the same, add \"force\": true",
-						WebEndpointResponse.STATUS_BAD_REQUEST);
+				return Answers.badRequest(mistake.get() + ". To store it all the same, add \"force\": true");
 			}
 			change = this.node.services().changeValue(key, value, user);
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException.LimitReached ex) {
-			return problem(String.valueOf(ex.getMessage()), WebEndpointResponse.STATUS_BAD_REQUEST);
+			return Answers.badRequest(String.valueOf(ex.getMessage()));
 		}
 		audit(Objects.requireNonNullElse(user, "anonymous"), key, value, change.previous());
-		return (change.unsaved() != null) ? problem(change.unsaved(), STATUS_ACCEPTED)
+		return (change.unsaved() != null) ? Answers.of(Answers.STATUS_ACCEPTED, Map.of(), change.unsaved())
 				: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 	}
 

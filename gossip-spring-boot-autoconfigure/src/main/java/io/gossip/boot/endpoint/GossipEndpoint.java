@@ -14,6 +14,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
@@ -32,18 +43,6 @@ import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.Formats;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
-import org.springframework.boot.actuate.endpoint.annotation.Selector;
-import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
  * An {@link Endpoint @Endpoint} that shows the cluster as this node knows it, including
@@ -181,10 +180,11 @@ class GossipEndpoint {
 			.findAny()
 			.orElse(null);
 		if (known == null) {
-			return refusal("The body must have an \"action\": leave, rejoin, run, pause or resume");
+			return Answers.badRequest("The body must have an \"action\": leave, rejoin, run, pause or resume");
 		}
 		if (member != null) {
-			return refusal("An action takes no member. To make one leave or rejoin, send the request to that instance");
+			return Answers.badRequest(
+					"An action takes no member. To make one leave or rejoin, send the request to that instance");
 		}
 		switch (known) {
 			case LEAVE -> {
@@ -201,11 +201,6 @@ class GossipEndpoint {
 			}
 		}
 		return new WebEndpointResponse<>(describeNode(this.node.cluster().view()));
-	}
-
-	private static WebEndpointResponse<Object> refusal(String problem) {
-		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)),
-				WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
 	private static void log(SecurityContext context, String request) {

@@ -7,29 +7,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.Assert;
+
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.boot.endpoint.GossipEndpoint.Action;
 import io.gossip.node.GossipNode;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.util.Assert;
 
 /** What the {@link GossipEndpoint} can do to a job. Each action is an audit event. */
 final class JobActions {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(GossipEndpoint.class);
-
-	private static final int STATUS_ACCEPTED = 202;
-
-	private static final int STATUS_CONFLICT = 409;
 
 	private final GossipNode node;
 
@@ -51,17 +46,12 @@ final class JobActions {
 			Assert.isNull(time, "Only the action 'run' takes a time. A pause lasts until the job is resumed");
 			return setPaused(job, action == Action.PAUSE, user);
 		}
-		catch (IllegalArgumentException | GossipException.LimitReached ex) {
-			return problem(ex, WebEndpointResponse.STATUS_BAD_REQUEST);
-		}
-		catch (IllegalStateException ex) {
-			return problem(ex, (this.node.phase() == NodePhase.JOINED) ? STATUS_CONFLICT
-					: WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
-		}
-		catch (GossipException ex) {
-			// A request that has not been confirmed may still take effect.
-			audit(action, Objects.requireNonNull(job), time, user);
-			return problem(ex, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
+			if (ex instanceof IllegalStateException && this.node.phase() == NodePhase.JOINED) {
+				// The state of the job forbids the action, as a pause forbids a run.
+				return Answers.of(Answers.STATUS_CONFLICT, Map.of(), ex.getMessage());
+			}
+			return Answers.failure(ex, Map.of(), () -> audit(action, Objects.requireNonNull(job), time, user));
 		}
 	}
 
@@ -78,8 +68,8 @@ final class JobActions {
 	private WebEndpointResponse<Object> run(String job, @Nullable Instant time, @Nullable String user) {
 		ClusterJobs.Receipt receipt = this.node.cluster().jobs().runNow(job, time);
 		audit(Action.RUN, job, (time != null) ? time.toString() : null, user);
-		return respond(new TreeMap<>(Map.of("owner", receipt.owner().name(), "mustWait", receipt.mustWait())),
-				WebEndpointResponse.STATUS_OK);
+		return Answers.of(WebEndpointResponse.STATUS_OK,
+				Map.of("owner", receipt.owner().name(), "mustWait", receipt.mustWait()), null);
 	}
 
 	private WebEndpointResponse<Object> setPaused(String job, boolean isPaused, @Nullable String user) {
@@ -89,14 +79,11 @@ final class JobActions {
 		if (result.skippedTime() != null) {
 			body.put("skippedTime", result.skippedTime().toString());
 		}
-		if (result.problem() != null) {
-			body.put("problem", result.problem());
-		}
-		int status = (result.problem() == null) ? WebEndpointResponse.STATUS_OK : STATUS_ACCEPTED;
+		int status = (result.problem() == null) ? WebEndpointResponse.STATUS_OK : Answers.STATUS_ACCEPTED;
 		// A script that goes on after any status below 400 relies on the job being
 		// stopped.
-		return respond(body,
-				(isPaused && !result.isConfirmed()) ? WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE : status);
+		return Answers.of((isPaused && !result.isConfirmed()) ? WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE : status,
+				body, result.problem());
 	}
 
 	private void audit(Action action, String job, @Nullable String time, @Nullable String user) {
@@ -106,14 +93,6 @@ final class JobActions {
 				(time != null) ? " for " + time.strip() : "");
 		this.publisher.publishEvent(new AuditApplicationEvent(who, "GOSSIP_JOB_" + action,
 				(time != null) ? Map.of("job", job, "time", time) : Map.of("job", job)));
-	}
-
-	private static WebEndpointResponse<Object> problem(RuntimeException failure, int status) {
-		return respond(Map.of("problem", String.valueOf(failure.getMessage())), status);
-	}
-
-	private static WebEndpointResponse<Object> respond(Map<String, ?> body, int status) {
-		return new WebEndpointResponse<>(OperationResponseBody.of(body), status);
 	}
 
 }
