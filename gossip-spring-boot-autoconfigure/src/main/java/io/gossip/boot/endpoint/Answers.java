@@ -1,10 +1,13 @@
 package io.gossip.boot.endpoint;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.GossipException;
 import io.gossip.Internal;
+import io.gossip.NodePhase;
+import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -36,6 +39,19 @@ public final class Answers {
 
 	static WebEndpointResponse<Object> badRequest(String problem) {
 		return of(WebEndpointResponse.STATUS_BAD_REQUEST, Map.of(), problem);
+	}
+
+	/**
+	 * Throws what {@link #failure} answers with 503 unless the node is a member. Without
+	 * the cluster's state, it could not even tell whether a request is valid.
+	 */
+	static void requireJoined(GossipNode node) {
+		NodePhase phase = node.phase();
+		if (phase != NodePhase.JOINED) {
+			throw new IllegalStateException("Nothing was changed, because this node is not a member of the"
+					+ " cluster: its phase is '" + phase.name().toLowerCase(Locale.ROOT) + "'. Ask another instance,"
+					+ " or ask again when this one has joined");
+		}
 	}
 
 	/**

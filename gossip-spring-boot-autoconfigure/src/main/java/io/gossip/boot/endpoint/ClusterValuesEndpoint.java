@@ -75,8 +75,8 @@ class ClusterValuesEndpoint {
 	}
 
 	/**
-	 * Sets a value. A rejection has status 400, and a change that may not last has 202.
-	 * Both give the reason as "problem".
+	 * Sets a value. A rejection has status 400, a change that may not last has 202, and
+	 * one for which the node is not available has 503. All give the reason as "problem".
 	 * @param key the key, if a path cannot express it
 	 * @param force whether to store what seems to be a mistake
 	 */
@@ -110,8 +110,10 @@ class ClusterValuesEndpoint {
 		}
 		Principal principal = context.getPrincipal();
 		String user = (principal != null) ? principal.getName() : null;
+		String who = Objects.requireNonNullElse(user, "anonymous");
 		ValueChange change;
 		try {
+			Answers.requireJoined(this.node);
 			Optional<String> mistake = (isChecked && value != null && this.records != null)
 					? this.records.findMistake(key, value) : Optional.empty();
 			if (mistake.isPresent()) {
@@ -119,10 +121,10 @@ class ClusterValuesEndpoint {
 			}
 			change = this.node.services().changeValue(key, value, user);
 		}
-		catch (IllegalArgumentException | IllegalStateException | GossipException.LimitReached ex) {
-			return Answers.badRequest(String.valueOf(ex.getMessage()));
+		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
+			return Answers.failure(ex, Map.of(), () -> audit(who, key, value, null));
 		}
-		audit(Objects.requireNonNullElse(user, "anonymous"), key, value, change.previous());
+		audit(who, key, value, change.previous());
 		return (change.unsaved() != null) ? Answers.of(Answers.STATUS_ACCEPTED, Map.of(), change.unsaved())
 				: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 	}

@@ -40,6 +40,7 @@ final class JobActions {
 			@Nullable String user) {
 		try {
 			Assert.notNull(job, "The body must name the job, as in {\"action\": \"run\", \"job\": \"Reports.send\"}");
+			Answers.requireJoined(this.node);
 			if (action == Action.RUN) {
 				return run(job, (time != null) ? parse(time) : null, user);
 			}
