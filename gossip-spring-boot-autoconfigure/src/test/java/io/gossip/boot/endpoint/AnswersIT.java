@@ -1,5 +1,6 @@
 package io.gossip.boot.endpoint;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -78,6 +79,18 @@ class AnswersIT {
 		assertThat(send("DELETE", "gossiprevocations/two", "")).startsWith("200").contains("\"revoked\":false");
 	}
 
+	@Test
+	void aRevocationThatTheStoreDoesNotConfirmIsAuditedAndAnInvalidOneIsNot() throws Exception {
+		assertThat(send("POST", "gossiprevocations", "{'node': 'two'}")).startsWith("200");
+		this.audited.clear();
+		this.shop.getBean(Store.class).losesReplies = true;
+		assertThat(send("POST", "gossiprevocations", "{'node': ' '}")).startsWith("400");
+		assertThat(List.of(send("POST", "gossiprevocations", "{'node': 'three'}"),
+				send("DELETE", "gossiprevocations/two", "")))
+			.allSatisfy((answer) -> assertThat(answer).startsWith("503").contains("may or may not"));
+		assertThat(this.audited).containsExactly("GOSSIP_NODE_REVOKED", "GOSSIP_NODE_REINSTATED");
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Empty {
@@ -114,14 +127,20 @@ class AnswersIT {
 
 		private final AtomicReference<RevocationList> list = new AtomicReference<>(RevocationList.NONE);
 
+		private volatile boolean losesReplies;
+
 		@Override
 		public RevocationList read() {
 			return this.list.get();
 		}
 
 		@Override
-		public boolean replace(RevocationList expected, RevocationList next) {
-			return this.list.compareAndSet(expected, next);
+		public boolean replace(RevocationList expected, RevocationList next) throws IOException {
+			boolean isReplaced = this.list.compareAndSet(expected, next);
+			if (this.losesReplies) {
+				throw new IOException("Connection reset");
+			}
+			return isReplaced;
 		}
 
 	}
