@@ -2,6 +2,7 @@ package io.gossip.spi;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -193,6 +194,17 @@ public interface NodeServices {
 	 * then.
 	 */
 	void warnOfIncident(String subject, String problem);
+
+	/**
+	 * Like {@link #warn(String, String)}, for a problem whose details are confidential,
+	 * such as cluster values.
+	 * @param problem the text without these details, for the node's status and health
+	 * @param detailed the text for the log and {@link #detailedWarnings()}
+	 */
+	void warn(String subject, String problem, String detailed);
+
+	/** Returns the current warnings of the node with their confidential details. */
+	List<String> detailedWarnings();
 
 	/**
 	 * Excludes the holders of the named certificates from the cluster: the node refuses

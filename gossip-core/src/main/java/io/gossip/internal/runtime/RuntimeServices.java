@@ -2,6 +2,7 @@ package io.gossip.internal.runtime;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -170,6 +171,16 @@ public final class RuntimeServices implements NodeServices {
 		this.node.warnings()
 			.raiseKeepingText(Warning.INTEGRATION_INCIDENT, Objects.requireNonNull(subject, "subject"),
 					Objects.requireNonNull(problem, "problem"));
+	}
+
+	@Override
+	public void warn(String subject, String problem, String detailed) {
+		this.node.warnings().set(Warning.INTEGRATION, Objects.requireNonNull(subject, "subject"), problem, detailed);
+	}
+
+	@Override
+	public List<String> detailedWarnings() {
+		return this.node.warnings().detailedTexts();
 	}
 
 	@Override

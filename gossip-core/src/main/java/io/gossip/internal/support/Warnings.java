@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -52,7 +53,7 @@ public final class Warnings {
 	 * @param text the problem and what to do
 	 */
 	public void raise(Warning kind, String subject, String text) {
-		if (put(kind, subject, text, false)) {
+		if (put(kind, subject, text, text, false)) {
 			log(text);
 		}
 	}
@@ -62,7 +63,7 @@ public final class Warnings {
 		String kept;
 		synchronized (this) {
 			kept = Objects.requireNonNullElse(textOf(kind, this.entries.get(new Key(kind, subject))), text);
-			if (!put(kind, subject, kept, false)) {
+			if (!put(kind, subject, kept, kept, false)) {
 				return;
 			}
 		}
@@ -78,8 +79,19 @@ public final class Warnings {
 		if (text == null) {
 			clear(kind, subject);
 		}
-		else if (put(kind, subject, text, true)) {
-			log(text);
+		else {
+			set(kind, subject, text, text);
+		}
+	}
+
+	/**
+	 * Like {@link #set(Warning, String, String)}, for a problem with confidential
+	 * details.
+	 * @param detailed replaces the text in the log and in {@link #detailedTexts()}
+	 */
+	public void set(Warning kind, String subject, String text, String detailed) {
+		if (put(kind, subject, text, detailed, true)) {
+			log(detailed);
 		}
 	}
 
@@ -88,12 +100,12 @@ public final class Warnings {
 	}
 
 	/** Stores a warning, and returns whether the caller must log it. */
-	private synchronized boolean put(Warning kind, String subject, String text, boolean logsChanges) {
+	private synchronized boolean put(Warning kind, String subject, String text, String detailed, boolean logsChanges) {
 		long nowNanos = this.clockNanos.getAsLong();
 		Key key = new Key(kind, subject);
 		Entry old = this.entries.get(key);
-		boolean isNew = old == null || textOf(kind, old) == null || (logsChanges && !text.equals(old.text));
-		this.entries.put(key, new Entry(text, (old == null || isNew) ? text : old.logged, nowNanos));
+		boolean isNew = old == null || textOf(kind, old) == null || (logsChanges && !detailed.equals(old.detailed));
+		this.entries.put(key, new Entry(text, detailed, (old == null || isNew) ? detailed : old.logged, nowNanos));
 		return isNew;
 	}
 
@@ -126,9 +138,18 @@ public final class Warnings {
 	}
 
 	/** Returns the texts of the current warnings, the most serious first. */
-	public synchronized List<String> texts() {
+	public List<String> texts() {
+		return current(Entry::text);
+	}
+
+	/** Like {@link #texts()}, but with the confidential details. */
+	public List<String> detailedTexts() {
+		return current(Entry::detailed);
+	}
+
+	private synchronized List<String> current(Function<Entry, String> text) {
 		this.entries.entrySet().removeIf((entry) -> textOf(entry.getKey().kind, entry.getValue()) == null);
-		return this.entries.values().stream().map(Entry::text).limit(MAX_SHOWN).toList();
+		return this.entries.values().stream().map(text).limit(MAX_SHOWN).toList();
 	}
 
 	private @Nullable String textOf(Warning kind, @Nullable Entry entry) {
@@ -156,7 +177,7 @@ public final class Warnings {
 	}
 
 	/** The end of a warning quotes the text that was logged, so that the lines match. */
-	private record Entry(String text, String logged, long raisedNanos) {
+	private record Entry(String text, String detailed, String logged, long raisedNanos) {
 	}
 
 }

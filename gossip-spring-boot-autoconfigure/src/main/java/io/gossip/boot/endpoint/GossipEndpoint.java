@@ -111,9 +111,10 @@ class GossipEndpoint {
 		Diagnostics diagnostics = this.node.diagnostics();
 		NodeStatus status = diagnostics.status();
 		GossipConfig config = this.node.config();
+		List<String> warnings = this.showsValues ? this.node.services().detailedWarnings() : status.warnings();
 		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER),
 				Formats.viewHash(view.hash()), isKnown ? null : members(view, calls, observations, now),
-				ZoneDescriptor.of(view, observations), StatusDescriptor.of(status, config, this.showsValues),
+				ZoneDescriptor.of(view, observations), StatusDescriptor.of(status, config, warnings),
 				QueuesDescriptor.of(status, config), BudgetDescriptor.of(status, config), diagnostics.security(),
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),

@@ -3,11 +3,11 @@ package io.gossip.boot.endpoint;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.boot.values.ClusterTypedValues;
+import org.jspecify.annotations.Nullable;
+
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.NodeStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the protocol on this node.
@@ -40,14 +40,12 @@ record StatusDescriptor(boolean isolated, List<String> silentTogether, int joinA
 		long suspicionsRefuted, long failures, long failuresRefuted, Map<String, Long> drops,
 		@Nullable String duplicate, List<String> warnings, @Nullable String failure) {
 
-	static StatusDescriptor of(NodeStatus status, GossipConfig config, boolean showsValues) {
+	static StatusDescriptor of(NodeStatus status, GossipConfig config, List<String> warnings) {
 		return new StatusDescriptor(status.isolated(), status.silentTogether(), status.joinAttempts(),
 				status.localHealth(), config.get(AdvancedSettings.MAX_LOCAL_HEALTH), status.divergence(),
 				status.divergentPeers(), status.suspicionsPerMinute(), status.suspicions(), status.suspicionsRefuted(),
 				status.failures(), status.failuresRefuted(), status.drops(),
-				(status.duplicate() != null) ? status.duplicate().toString() : null,
-				showsValues ? status.warnings()
-						: status.warnings().stream().map(ClusterTypedValues::withoutValues).toList(),
+				(status.duplicate() != null) ? status.duplicate().toString() : null, warnings,
 				(status.failure() != null) ? status.failure().toString() : null);
 	}
 

@@ -8,13 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.Zone;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.values.ClusterTypedValues;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.NodeStatus;
@@ -22,12 +27,6 @@ import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.Formats;
 import io.gossip.spi.NodeServices;
-
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 
 /**
  * A {@link HealthIndicator} of a gossip node. The health is DOWN if the node has stopped
@@ -103,7 +102,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator implements Disposabl
 		builder.withDetail("cluster", this.node.config().get(Settings.CLUSTER))
 			.withDetail("phase", lowerCase(status.phase()));
 		if (!status.warnings().isEmpty()) {
-			builder.withDetail("warnings", status.warnings().stream().map(ClusterTypedValues::withoutValues).toList());
+			builder.withDetail("warnings", status.warnings());
 		}
 		switch (status.phase()) {
 			case STOPPED -> {

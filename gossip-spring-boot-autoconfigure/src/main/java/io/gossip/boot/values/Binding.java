@@ -8,7 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +23,6 @@ import io.gossip.spi.NodeServices;
  * They are bound when a value changes, so reading them never waits.
  */
 final class Binding<T extends Record> {
-
-	/** The warning about ignored values, with the groups before and after these. */
-	static final Pattern QUOTED_VALUES = Pattern
-		.compile("(?s)^(The settings .*? ignore ).*(\\. The last valid values still apply)");
 
 	/** A warning names no more values than this. */
 	private static final int MAX_NAMED = 5;
@@ -111,9 +108,9 @@ final class Binding<T extends Record> {
 			while (!replace(old, new State<>(old.wanted, old.accepted, old.reasons, this.binder.bind(old.accepted))));
 		}
 		catch (RuntimeException ex) {
-			this.services.warn("defaults " + this.binder,
-					"The settings " + this.binder + " ignore their refreshed properties (" + Fault.reasonOf(ex)
-							+ "). They cannot change until you correct that.");
+			warn("defaults", "their refreshed properties (the log says why)",
+					"their refreshed properties (" + Fault.reasonOf(ex) + ")",
+					"They cannot change until you correct that.");
 		}
 		// Values that were rejected may be valid with the new defaults.
 		State<T> current = this.state;
@@ -165,10 +162,24 @@ final class Binding<T extends Record> {
 			.map((key) -> describe(key, next.wanted.get(key), ignored.get(key)))
 			.toList();
 		String more = (ignored.size() > MAX_NAMED) ? " and " + (ignored.size() - MAX_NAMED) + " more" : "";
-		this.services.warn("values " + this.binder,
-				ignored.isEmpty() ? null : "The settings " + this.binder + " ignore " + String.join(" and ", named)
-						+ more + ". The last valid values still apply. Correct or remove the cluster value.");
+		if (ignored.isEmpty()) {
+			this.services.warn("values " + this.binder, null);
+		}
+		else {
+			warn("values", "cluster values that the log names", String.join(" and ", named) + more,
+					"The last valid values still apply. Correct or remove the cluster value.");
+		}
 		return true;
+	}
+
+	/**
+	 * Warns that something is ignored. Only {@code detailed} may quote a value, or the
+	 * reason of a failure, which can contain one.
+	 */
+	private void warn(String subject, String ignored, String detailed, String advice) {
+		String start = "The settings " + this.binder + " ignore ";
+		this.services.warn(subject + " " + this.binder, start + ignored + ". " + advice,
+				start + detailed + ". " + advice);
 	}
 
 	@SuppressWarnings("ReferenceEquality")

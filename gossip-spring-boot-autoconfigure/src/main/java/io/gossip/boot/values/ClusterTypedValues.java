@@ -89,13 +89,6 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 					+ intended + "'");
 	}
 
-	/**
-	 * Returns a warning of the node without the cluster values that it quotes, if any.
-	 */
-	public static String withoutValues(String warning) {
-		return Binding.QUOTED_VALUES.matcher(warning).replaceFirst("$1cluster values that the log names$2");
-	}
-
 	/** Returns the keys of all bound records. */
 	public SortedMap<String, BoundKey> boundKeys() {
 		SortedMap<String, BoundKey> keys = new TreeMap<>();

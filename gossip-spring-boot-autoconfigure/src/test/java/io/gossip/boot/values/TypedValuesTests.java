@@ -52,7 +52,7 @@ class TypedValuesTests {
 
 	private List<String> warnings(ConfigurableApplicationContext context) {
 		this.applications.run(1);
-		return TestNode.node(context).diagnostics().status().warnings();
+		return TestNode.node(context).services().detailedWarnings();
 	}
 
 	@Test
@@ -87,6 +87,17 @@ class TypedValuesTests {
 		refresh(Map.of("checkout.limit", 30));
 		assertThat(this.checkout.get()).extracting(Checkout::flow, Checkout::limit).containsExactly("new", 30);
 		assertThat(warnings(this.one)).isEmpty();
+	}
+
+	@Test
+	void theStatusThatHealthShowsQuotesNoValueInAnyWarning() {
+		this.one.getBean(TypedValues.class).bind("banner", Banner.class);
+		this.values.put("banner.text", "embargoed");
+		this.values.put("checkout.limit", "embargoed");
+		refresh(Map.of("banner.max-length", 3));
+		assertThat(warnings(this.one)).hasSize(2).allMatch((warning) -> warning.contains("embargoed"));
+		assertThat(TestNode.status(this.one).warnings()).hasSize(2)
+			.noneMatch((warning) -> warning.contains("embargoed"));
 	}
 
 	private void refresh(Map<String, Object> properties) {
@@ -281,6 +292,14 @@ class TypedValuesTests {
 
 		Checkout {
 			Assert.isTrue(limit > 0, "the limit must be positive");
+		}
+
+	}
+
+	record Banner(String text, Integer maxLength) {
+
+		Banner {
+			Assert.isTrue(text == null || maxLength == null || text.length() <= maxLength, text + " is too long");
 		}
 
 	}

@@ -10,6 +10,7 @@ import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -174,6 +177,20 @@ class ValuesEndpointIT {
 			String shown = "\"value\":\"6\",\"writer\":\"one\",\"user\":\"alice\"";
 			assertThat(TestNode.get(other, "/actuator/gossipvalues").body()).contains(shown);
 			assertThat(TestNode.get(other, "/actuator/gossip").body()).contains(shown);
+		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void theLogAndTheClusterEndpointQuoteEachIgnoredValueThatIsExposedButHealthDoesNot(CapturedOutput output)
+			throws Exception {
+		for (String value : List.of("embargoed", "classified")) {
+			this.values.put("notify.batch", value);
+			String warning = "ignore notify.batch='" + value + "' from one (not a valid number). The last valid";
+			assertThat(output).contains(warning);
+			assertThat(TestNode.get(SERVICE, "/actuator/gossip").body()).contains(warning);
+			assertThat(TestNode.get(SERVICE, "/actuator/health").body()).contains("that the log names")
+				.doesNotContain(value);
 		}
 	}
 
