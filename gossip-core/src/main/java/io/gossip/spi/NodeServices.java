@@ -14,8 +14,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
@@ -28,6 +26,7 @@ import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.Topic;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node offers to integrations, such as the Spring Boot starter and revocations.

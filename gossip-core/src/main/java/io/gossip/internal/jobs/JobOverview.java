@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the status of jobs from their records and owners. Any thread may use it.

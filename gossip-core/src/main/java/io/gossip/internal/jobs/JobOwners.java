@@ -7,9 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.Member;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What pauses, requests and the status of jobs need from ownership, throughout the life

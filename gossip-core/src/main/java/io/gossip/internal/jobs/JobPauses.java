@@ -15,10 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValue;
 import io.gossip.Member;
@@ -29,6 +25,9 @@ import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Pauses and resumes the jobs of this node's service. A pause is a hidden cluster value,

@@ -10,10 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
 import io.gossip.Member;
@@ -21,6 +17,9 @@ import io.gossip.Topic;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.jobs.RequestChannel.Verdict;
 import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings requests for extra runs to the owners of jobs, where they wait for their turn.

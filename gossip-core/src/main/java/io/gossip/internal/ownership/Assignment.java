@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.Member;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this node knows about the owners of its service's keys. A key is <em>assigned</em>

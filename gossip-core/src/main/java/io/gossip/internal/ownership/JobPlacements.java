@@ -9,12 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.Member;
 import io.gossip.internal.jobs.JobOwners;
 import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.jobs.JobTerms;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the jobs' side of the {@link RunningWork} and its {@link Assignment}. */
 record JobPlacements(RunningWork work) implements JobOwners {

@@ -3,8 +3,6 @@ package io.gossip.internal.runtime;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.internal.comparison.Sentinels;
@@ -22,6 +20,7 @@ import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a node that outlive a restart. {@link NodeRuntime} creates them once, and

@@ -15,8 +15,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
@@ -47,6 +45,7 @@ import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node, from the moment it is built until it is closed. It owns its

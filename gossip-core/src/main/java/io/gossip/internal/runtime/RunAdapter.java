@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
@@ -16,6 +14,7 @@ import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
+import org.jspecify.annotations.Nullable;
 
 /** Gives ownership, the monitors and the saved values what they need from one run. */
 record RunAdapter(NodeComponents node, NodeRun run,

@@ -14,8 +14,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterJobs;
 import io.gossip.Codec;
@@ -28,6 +26,7 @@ import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.internal.support.Warning;
 import io.gossip.spi.NodeServices;
+import org.jspecify.annotations.Nullable;
 
 /** The services of a node, which its runtime provides. */
 public final class RuntimeServices implements NodeServices {

@@ -6,8 +6,6 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
@@ -20,6 +18,7 @@ import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.seeds.OwnAddresses;
+import org.jspecify.annotations.Nullable;
 
 /** The port through which the runtime sends and receives packets. */
 @FunctionalInterface

@@ -3,6 +3,8 @@ package io.gossip.internal.transport;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
+import io.gossip.Address;
+import io.gossip.internal.crypto.ConnectionCipher;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -11,9 +13,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import org.jspecify.annotations.Nullable;
-
-import io.gossip.Address;
-import io.gossip.internal.crypto.ConnectionCipher;
 
 /**
  * One TCP connection between this node and a peer. Either side may have opened it. It

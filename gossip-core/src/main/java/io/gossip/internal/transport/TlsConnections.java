@@ -12,6 +12,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
+import io.gossip.Address;
+import io.gossip.internal.runtime.RefusedCertificates;
+import io.gossip.internal.security.NodeCertificate;
+import io.gossip.internal.security.PeerIdentity;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.support.FairExecutor;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -23,13 +29,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import org.jspecify.annotations.Nullable;
-
-import io.gossip.Address;
-import io.gossip.internal.runtime.RefusedCertificates;
-import io.gossip.internal.security.NodeCertificate;
-import io.gossip.internal.security.PeerIdentity;
-import io.gossip.internal.security.RejectedPeers;
-import io.gossip.internal.support.FairExecutor;
 
 /**
  * Begins the connections of a node with a TLS handshake, in which both sides show their

@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.gossip.internal.jobs.JobPauses;
-import io.gossip.internal.jobs.JobTerms;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
@@ -20,7 +18,9 @@ import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.jobs.JobPause;
+import io.gossip.internal.jobs.JobPauses;
 import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.jobs.JobTerms;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;

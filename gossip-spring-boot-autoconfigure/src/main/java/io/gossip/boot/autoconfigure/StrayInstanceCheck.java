@@ -3,17 +3,17 @@ package io.gossip.boot.autoconfigure;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.boot.availability.ReadinessState;
-import org.springframework.context.ApplicationListener;
-import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
-
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 
 /**
  * Fails the start of an instance that would work beside its cluster instead of in it. The

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.util.Assert;
-
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.boot.endpoint.GossipEndpoint.Action;
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.Assert;
 
 /** What the {@link GossipEndpoint} can do to a job. Each action is an audit event. */
 final class JobActions {

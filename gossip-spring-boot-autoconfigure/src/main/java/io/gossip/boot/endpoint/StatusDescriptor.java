@@ -3,11 +3,10 @@ package io.gossip.boot.endpoint;
 import java.util.List;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.NodeStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the protocol on this node.

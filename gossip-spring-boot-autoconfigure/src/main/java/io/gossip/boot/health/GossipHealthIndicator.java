@@ -8,12 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
-
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
@@ -27,6 +21,12 @@ import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.Formats;
 import io.gossip.spi.NodeServices;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * A {@link HealthIndicator} of a gossip node. The health is DOWN if the node has stopped

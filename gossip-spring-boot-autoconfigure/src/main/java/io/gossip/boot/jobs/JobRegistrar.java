@@ -21,9 +21,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.gossip.Subscription;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import io.micrometer.observation.ObservationRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -48,11 +53,6 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-
-import io.gossip.Subscription;
-import io.gossip.boot.ClusterScheduled;
-import io.gossip.config.Settings;
-import io.gossip.node.GossipNode;
 
 /**
  * Finds the {@link ClusterScheduled} methods of a context. It looks at the types of all

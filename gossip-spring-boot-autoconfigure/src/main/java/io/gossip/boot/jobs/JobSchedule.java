@@ -11,18 +11,18 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import io.gossip.ClusterJobs;
+import io.gossip.Subscription;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
-
-import io.gossip.ClusterJobs;
-import io.gossip.Subscription;
-import io.gossip.boot.ClusterScheduled;
-import io.gossip.node.GossipNode;
 
 /** The schedule that a {@link ClusterScheduled} annotation describes. */
 final class JobSchedule {

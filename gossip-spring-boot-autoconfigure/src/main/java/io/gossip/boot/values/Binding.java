@@ -9,14 +9,11 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-
-import org.jspecify.annotations.Nullable;
-
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest valid settings that the cluster values below one prefix result in.

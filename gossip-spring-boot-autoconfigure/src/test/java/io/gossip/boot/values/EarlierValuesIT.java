@@ -14,12 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.context.ConfigurableApplicationContext;
-
 import io.gossip.ClusterValue;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.values.JdbcValuesContract.WithDatabase;
@@ -30,6 +24,12 @@ import io.gossip.internal.support.OwnerOnly;
 import io.gossip.testing.Golden;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestKeys;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
