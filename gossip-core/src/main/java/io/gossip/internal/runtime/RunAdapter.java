@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -43,7 +44,7 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	@Override
 	public boolean isCertificateRevoked(Member member) {
 		return this.node.config().sslContext().isPresent()
-				&& this.node.refused().get().revoked().contains(member.name());
+				&& Objects.requireNonNull(this.node.refused().get()).revoked().contains(member.name());
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package io.gossip.internal.runtime;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -93,7 +94,8 @@ final class Startup implements RunListener {
 		this.lookups = (node.seeds() != null) ? lookupsOf(node.seeds(), endpoint) : null;
 		this.joined = joined;
 		this.hasFixedSeeds = node.seeds() instanceof FixedSeeds;
-		this.admitsNobody = () -> this.config.sslContext().isPresent() && node.refused().get().isAll();
+		this.admitsNobody = () -> this.config.sslContext().isPresent()
+				&& Objects.requireNonNull(node.refused().get()).isAll();
 	}
 
 	private SeedLookups lookupsOf(SeedProvider provider, Transport.Endpoint endpoint) {
