@@ -23,6 +23,7 @@ import java.util.function.UnaryOperator;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.Internal;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.NodeId;
@@ -341,8 +342,8 @@ public final class Revocations implements AutoCloseable {
 						() -> attempt(change, attempt + 1, result));
 			}
 			else {
-				throw new GossipException("Other nodes changed the revocation list " + MAX_ATTEMPTS
-						+ " times while this node tried to. Try again");
+				throw new NotChanged("Other nodes changed the revocation list " + MAX_ATTEMPTS
+						+ " times while this node tried to. Try again", null);
 			}
 		}
 		catch (Exception | Error ex) {
@@ -358,7 +359,7 @@ public final class Revocations implements AutoCloseable {
 			current = ask();
 		}
 		catch (Exception ex) {
-			throw new GossipException("Nothing was changed, because the revocation store cannot be read: " + ex, ex);
+			throw new NotChanged("Nothing was changed, because the revocation store cannot be read: " + ex, ex);
 		}
 		RevocationList next = change.apply(current);
 		if (next.equals(current)) {
@@ -605,6 +606,22 @@ public final class Revocations implements AutoCloseable {
 	@Override
 	public String toString() {
 		return "revocations known to " + this.self + ": " + this.known.list().revocations().keySet();
+	}
+
+	/**
+	 * Thrown if a change has certainly not been made, unlike one that is unconfirmed.
+	 *
+	 * @hidden
+	 */
+	@Internal
+	public static final class NotChanged extends GossipException {
+
+		private static final long serialVersionUID = 1L;
+
+		private NotChanged(String message, @Nullable Throwable cause) {
+			super(message, cause);
+		}
+
 	}
 
 }

@@ -91,6 +91,18 @@ class AnswersIT {
 		assertThat(this.audited).containsExactly("GOSSIP_NODE_REVOKED", "GOSSIP_NODE_REINSTATED");
 	}
 
+	@Test
+	void aRevocationThatWasCertainlyNotMadeIsNotAudited() throws Exception {
+		Store store = this.shop.getBean(Store.class);
+		store.isContended = true;
+		assertThat(send("POST", "gossiprevocations", "{'node': 'two'}")).startsWith("503").contains("Other nodes");
+		store.isDown = true;
+		assertThat(List.of(send("POST", "gossiprevocations", "{'node': 'two'}"),
+				send("DELETE", "gossiprevocations/two", "")))
+			.allSatisfy((answer) -> assertThat(answer).startsWith("503").contains("Nothing was changed"));
+		assertThat(this.audited).isEmpty();
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Empty {
@@ -129,14 +141,21 @@ class AnswersIT {
 
 		private volatile boolean losesReplies;
 
+		private volatile boolean isContended;
+
+		private volatile boolean isDown;
+
 		@Override
-		public RevocationList read() {
+		public RevocationList read() throws IOException {
+			if (this.isDown) {
+				throw new IOException("Connection refused");
+			}
 			return this.list.get();
 		}
 
 		@Override
 		public boolean replace(RevocationList expected, RevocationList next) throws IOException {
-			boolean isReplaced = this.list.compareAndSet(expected, next);
+			boolean isReplaced = !this.isContended && this.list.compareAndSet(expected, next);
 			if (this.losesReplies) {
 				throw new IOException("Connection reset");
 			}
