@@ -122,8 +122,13 @@ class ClusterValuesEndpoint {
 			change = this.node.services().changeValue(key, value, user);
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
-			return Answers.failure(ex, Map.of(), () -> audit(who, key, value, null));
+			return Answers.failure(ex, Map.of(), () -> {
+				LOGGER.info("The user '{}' has asked to change the cluster value '{}' through the endpoint,"
+						+ " which the node has not confirmed", who, key);
+				audit(who, key, value, null);
+			});
 		}
+		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", who, key);
 		audit(who, key, value, change.previous());
 		return (change.unsaved() != null) ? Answers.of(Answers.STATUS_ACCEPTED, Map.of(), change.unsaved())
 				: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
@@ -137,7 +142,6 @@ class ClusterValuesEndpoint {
 		if (previous != null) {
 			data.put("previousValue", previous);
 		}
-		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", user, key);
 		this.publisher.publishEvent(
 				new AuditApplicationEvent(user, (value != null) ? "GOSSIP_VALUE_SET" : "GOSSIP_VALUE_REMOVED", data));
 	}
