@@ -37,13 +37,10 @@ public final class GossipConfig {
 
 	private final @Nullable Supplier<SSLContext> sslContext;
 
-	private final Supplier<List<String>> cipherSuites;
-
 	private GossipConfig(Builder builder) {
 		this.values = Map.copyOf(builder.values);
 		this.preset = ((Preset) this.values.getOrDefault(Settings.PRESET, Preset.LAN)).defaults();
 		this.sslContext = builder.sslContext;
-		this.cipherSuites = builder.cipherSuites;
 	}
 
 	/** Returns the default configuration, which has no key and suits a single host. */
@@ -61,7 +58,6 @@ public final class GossipConfig {
 		Builder builder = new Builder();
 		builder.values.putAll(this.values);
 		builder.sslContext = this.sslContext;
-		builder.cipherSuites = this.cipherSuites;
 		return builder;
 	}
 
@@ -97,7 +93,12 @@ public final class GossipConfig {
 		return this.values.containsKey(setting);
 	}
 
-	/** Returns the source of this node's certificate, or empty if it has none. */
+	/**
+	 * Returns the source of this node's certificate, or empty if it has none. The
+	 * {@code options.ciphers} of an SSL bundle apply to every node that is given this
+	 * very object, but not to a wrapper of it, or to other uses of its
+	 * {@link SSLContext}.
+	 */
 	public Optional<Supplier<SSLContext>> sslContext() {
 		return Optional.ofNullable(this.sslContext);
 	}
@@ -108,7 +109,7 @@ public final class GossipConfig {
 	 */
 	@Internal
 	public List<String> cipherSuites() {
-		return this.cipherSuites.get();
+		return (this.sslContext instanceof LimitedSource source) ? source.cipherSuites.get() : List.of();
 	}
 
 	/** Returns whether the node encrypts its packets, with a key or with certificates. */
@@ -155,8 +156,6 @@ public final class GossipConfig {
 
 		private @Nullable Supplier<SSLContext> sslContext;
 
-		private Supplier<List<String>> cipherSuites = List::of;
-
 		private Builder() {
 		}
 
@@ -193,7 +192,8 @@ public final class GossipConfig {
 		 * certificates.
 		 */
 		public Builder sslContext(@Nullable Supplier<SSLContext> source) {
-			return sslContext(source, List::of);
+			this.sslContext = source;
+			return this;
 		}
 
 		/**
@@ -202,10 +202,8 @@ public final class GossipConfig {
 		 * @hidden
 		 */
 		@Internal
-		public Builder sslContext(@Nullable Supplier<SSLContext> source, Supplier<List<String>> cipherSuites) {
-			this.sslContext = source;
-			this.cipherSuites = cipherSuites;
-			return this;
+		public Builder sslContext(Supplier<SSLContext> source, Supplier<List<String>> cipherSuites) {
+			return sslContext(new LimitedSource(source, cipherSuites));
 		}
 
 		/**
@@ -217,6 +215,17 @@ public final class GossipConfig {
 			GossipConfig config = new GossipConfig(this);
 			GossipConfigRules.check(config);
 			return config;
+		}
+
+	}
+
+	/** Keeps the limit with a source that is copied into another configuration. */
+	private record LimitedSource(Supplier<SSLContext> contexts,
+			Supplier<List<String>> cipherSuites) implements Supplier<SSLContext> {
+
+		@Override
+		public SSLContext get() {
+			return this.contexts.get();
 		}
 
 	}

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
@@ -192,6 +194,18 @@ class CertificateIT {
 						with(certificate("two"), TestNode.seed(one)))) {
 			TestNode.awaitAlive(two, 2);
 			assertThatTheStartFails(output, with(certificate("three"), chaCha, TestNode.seed(one)), "a common cipher");
+		}
+	}
+
+	@Test
+	void theCiphersOfTheBundleStayWithItsSourceOfCertificatesInAnotherConfiguration() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.run(WithBundles.class,
+				with(certificate("one"), CIPHERS + "TLS_AES_256_GCM_SHA384"))) {
+			GossipConfig other = GossipConfig.builder()
+				.set(Settings.NODE_NAME, "one")
+				.sslContext(TestNode.node(one).config().sslContext().orElseThrow())
+				.build();
+			assertThat(other.cipherSuites()).containsExactly("TLS_AES_256_GCM_SHA384");
 		}
 	}
 
