@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A place in which the cluster values outlast all members, and which several of them may
@@ -38,6 +39,12 @@ public interface ValueStore {
 	record Saved(List<byte[]> entries, Instant time) {
 
 		public static final Saved NONE = new Saved(List.of(), Instant.EPOCH);
+
+		/** Returns the entries of two stores together. */
+		public Saved and(Saved other) {
+			return new Saved(Stream.concat(this.entries.stream(), other.entries.stream()).toList(),
+					this.time.isAfter(other.time) ? this.time : other.time);
+		}
 
 	}
 

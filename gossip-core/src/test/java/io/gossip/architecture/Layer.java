@@ -75,7 +75,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.ownership").uses(WITHOUT_THE_ENGINE).and("internal.jobs").with(LOGGING),
 			layer("internal.comparison").uses(ABOVE_THE_ENGINE).and("internal.events", "internal.topics"),
 			layer("internal.state").uses(WITHOUT_THE_ENGINE)
-				.and("internal.protocol.values", "internal.jobs", "spi")
+				.and("internal.crypto", "internal.protocol.values", "internal.jobs", "spi")
 				.with(LOGGING),
 			layer("internal.monitor").uses(WITHOUT_THE_ENGINE)
 				.and("internal.protocol", "internal.protocol.wire", "internal.protocol.send", "internal.crypto",

@@ -180,7 +180,7 @@ public final class SavedValues {
 
 	/** An unwritable home is common, and matters only to a node that changes values. */
 	private boolean mattersIfUnsaved(ValueSaver saver) {
-		return saver.kind != StoreKind.HOME_FILE || (this.hasWritten && isDecisive(saver));
+		return saver.kind != StoreKind.HOME_FILE || this.hasWritten;
 	}
 
 	/** Begins the last save. */
@@ -259,7 +259,7 @@ public final class SavedValues {
 				return;
 			}
 			SavedValues.this.warnings.raise(Warning.VALUES_NOT_SAVED, saver.toString(), text);
-			if (saver.kind == StoreKind.OWN_FILE || saver.kind == StoreKind.SHARED_FILE) {
+			if (saver.kind == StoreKind.SHARED_FILE) {
 				SavedValues.this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
 			}
 		}

@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file in which a node keeps its two version numbers over restarts: the incarnation,
  * and the content version, which is that of its address, zone and metadata. The file has
- * a few lines of text and a checksum, and is always replaced as a whole. Further files
- * next to it have the cluster values and the records of scheduled jobs. Methods that use
- * the files may block.
+ * a few lines of text and a checksum, and is always replaced as a whole. A further file
+ * next to it has the records of scheduled jobs. Methods that use the files may block.
  */
 public final class StateFile {
 
@@ -182,6 +181,7 @@ public final class StateFile {
 		this.file.write(text);
 	}
 
+	/** Returns the file in which the node may once have saved the cluster values. */
 	Entries values() {
 		return this.values;
 	}

@@ -3,9 +3,6 @@ package io.gossip.internal.state;
 /** The places in which a node may save the cluster values. */
 enum StoreKind {
 
-	/** The file of one named node in its state directory, which needs no lock. */
-	OWN_FILE,
-
 	/** The file of all instances that share a state directory. */
 	SHARED_FILE,
 

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -49,22 +48,46 @@ final class ValueFile implements ValueStore {
 		this.warnings = warnings;
 	}
 
-	private Path path() {
+	Path path() {
 		return this.entries.file().path();
 	}
 
-	/** Also reads the files of this user that another user id has set aside. */
+	/** Returns whether the file, or a copy that {@link #read} would find, exists. */
+	boolean exists() {
+		try {
+			return !files().isEmpty();
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	/** Renames the file and its copies, so that no later start reads them. */
+	void setAside(String suffix) throws IOException {
+		for (ChecksummedFile file : files()) {
+			file.setAside(suffix);
+		}
+	}
+
+	/** Includes the files of this user that another user id has set aside. */
+	private List<ChecksummedFile> files() throws IOException {
+		List<ChecksummedFile> files = new ArrayList<>();
+		if (Files.isDirectory(this.directory)) {
+			if (!Files.notExists(path(), LinkOption.NOFOLLOW_LINKS)) {
+				files.add(this.entries.file());
+			}
+			files.addAll(this.entries.file().readableCopies());
+		}
+		return files;
+	}
+
 	@Override
 	public Saved read() throws IOException {
-		if (!Files.isDirectory(this.directory)) {
-			return Saved.NONE;
+		Saved all = Saved.NONE;
+		for (ChecksummedFile copy : files()) {
+			all = all.and(read(new StateFile.Entries(copy, this.entries.title(), this.entries.isValid())));
 		}
-		List<Saved> all = new ArrayList<>(List.of(read(this.entries)));
-		for (ChecksummedFile copy : this.entries.file().readableCopies()) {
-			all.add(read(new StateFile.Entries(copy, this.entries.title(), this.entries.isValid())));
-		}
-		return new Saved(all.stream().flatMap((saved) -> saved.entries().stream()).toList(),
-				Collections.max(all.stream().map(Saved::time).toList()));
+		return all;
 	}
 
 	private Saved read(StateFile.Entries source) throws IOException {
@@ -86,10 +109,6 @@ final class ValueFile implements ValueStore {
 	@Override
 	public void update(Function<List<byte[]>, Merged> merge) throws IOException {
 		createDirectory();
-		if (this.kind == StoreKind.OWN_FILE) {
-			replace(merge);
-			return;
-		}
 		PROCESS.lock();
 		try (FileChannel lock = openLock()) {
 			lock.lock();

@@ -1,8 +1,9 @@
 package io.gossip.internal.state;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -10,8 +11,8 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
+import io.gossip.internal.state.Takeover.Rule;
 import io.gossip.internal.support.Warnings;
-import io.gossip.internal.text.Names;
 import io.gossip.spi.ValueStore;
 import org.jspecify.annotations.Nullable;
 
@@ -39,38 +40,36 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 		Map<StoreKind, ValueStore> stores = new EnumMap<>(StoreKind.class);
 		ValueStorage storage = config.get(Settings.VALUES_STORE);
 		String cluster = config.get(Settings.CLUSTER);
-		if (storage == ValueStorage.JDBC && this.database != null) {
-			stores.put(StoreKind.DATABASE, this.database);
+		if (storage == ValueStorage.MEMORY) {
+			return stores;
 		}
-		if (storage != ValueStorage.MEMORY && this.stateDirectory != null) {
-			// A named node uses this file too, because its successor may have another
-			// name.
+		HomeFiles home = (this.home != null) ? new HomeFiles(this.home, this.environment, config, warnings) : null;
+		List<ValueFile> inHome = (home != null) ? home.all() : List.of();
+		List<ValueFile> inDirectory = new ArrayList<>();
+		if (this.stateDirectory != null) {
 			String shared = StateFile.fileName("cluster", NodeId.ofName(cluster, ""));
-			stores.put(StoreKind.SHARED_FILE, new ValueFile(StateFile.Entries.ofValues(this.stateDirectory, shared),
+			inDirectory.add(new ValueFile(StateFile.Entries.ofValues(this.stateDirectory, shared),
 					StoreKind.SHARED_FILE, warnings));
-			String name = config.find(Settings.NODE_NAME).orElse(null);
-			if (name != null) {
-				stores.put(StoreKind.OWN_FILE, new ValueFile(new StateFile(this.stateDirectory, cluster, name).values(),
-						StoreKind.OWN_FILE, warnings));
-			}
+			// Named nodes once had a file of their own.
+			config.find(Settings.NODE_NAME)
+				.ifPresent((name) -> inDirectory.add(new ValueFile(
+						new StateFile(Objects.requireNonNull(this.stateDirectory), cluster, name).values(),
+						StoreKind.SHARED_FILE, warnings)));
+			stores.put(StoreKind.SHARED_FILE,
+					Takeover.of(inDirectory.get(0), inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
 		}
-		if (storage != ValueStorage.MEMORY && this.stateDirectory == null && this.home != null) {
-			StateFile.Entries file = StateFile.Entries.ofValues(this.home.resolve(".gossip"), homeFileName(config));
-			// An existing file stays in use, so that a move to the database loses
-			// nothing.
-			if (usesHome(config) || Files.exists(file.file().path())) {
-				stores.put(StoreKind.HOME_FILE, new ValueFile(file, StoreKind.HOME_FILE, warnings));
-			}
+		if (storage == ValueStorage.JDBC && this.database != null) {
+			Rule rule = inDirectory.stream().anyMatch(ValueFile::exists) ? Rule.IGNORE : Rule.IF_EMPTY;
+			stores.put(StoreKind.DATABASE, Takeover.of(this.database, inHome, rule, warnings));
+		}
+		else if (this.stateDirectory != null) {
+			stores.computeIfPresent(StoreKind.SHARED_FILE,
+					(kind, store) -> Takeover.of(store, inHome, Rule.IF_EMPTY, warnings));
+		}
+		else if (home != null) {
+			stores.put(StoreKind.HOME_FILE, home.asStore());
 		}
 		return stores;
-	}
-
-	private String homeFileName(GossipConfig config) {
-		String service = Objects.requireNonNullElse(Names.normalizeService(config.find(Settings.SERVICE).orElse(null)),
-				"");
-		String scope = service + "\n" + config.get(Settings.PORT) + "\n" + this.environment;
-		return StateFile.fileName(service.isEmpty() ? "node" : service,
-				NodeId.ofName(config.get(Settings.CLUSTER), scope));
 	}
 
 }

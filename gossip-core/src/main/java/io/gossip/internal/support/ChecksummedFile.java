@@ -148,7 +148,7 @@ public final class ChecksummedFile {
 	}
 
 	/** Renames the file, with a number after the suffix if there are earlier copies. */
-	private Path setAside(String suffix) throws IOException {
+	public Path setAside(String suffix) throws IOException {
 		Path aside = withSuffix(suffix);
 		for (int copy = 2; Files.exists(aside, LinkOption.NOFOLLOW_LINKS); copy++) {
 			aside = withSuffix(suffix + "-" + copy);

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.SlowMachine;
 import io.gossip.testing.TemporaryHome;
+import io.gossip.testing.TestKeys;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -246,6 +249,49 @@ class SavedValuesIT {
 		assertThatExceptionOfType(InvalidSettingException.class)
 			.isThrownBy(() -> this.nodes.node(unnamed().set(Settings.VALUES_STORE, ValueStorage.JDBC)))
 			.withMessageContaining("must be file or memory");
+	}
+
+	private static GossipConfig.Builder withKey(String key) {
+		return unnamed().set(Settings.KEY, key);
+	}
+
+	@Test
+	void theValuesOfOneKeyReachNeitherAnotherKeyNorARunWithoutOne() {
+		save(standalone(withKey(TestKeys.KEY)), "sandbox", "true");
+		assertThat(valuesOf(standalone(withKey(TestKeys.OTHER_KEY)))).isEmpty();
+		GossipNode laptop = standalone(unnamed());
+		assertThat(valuesOf(laptop)).isEmpty();
+		save(laptop, "debug", "true");
+		assertThat(valuesOf(standalone(withKey(TestKeys.KEY)))).containsOnlyKeys("sandbox");
+		assertThat(valuesOf(standalone(withKey(TestKeys.OTHER_KEY).set(Settings.ACCEPT_PLAINTEXT, true))))
+			.containsOnlyKeys("debug");
+	}
+
+	@Test
+	void aRotationOfTheKeyKeepsTheValuesAlsoIfItIsRolledBackAndRepeated() {
+		save(standalone(withKey(TestKeys.KEY)), "sms", "off");
+		GossipConfig.Builder rotating = withKey(TestKeys.OTHER_KEY).set(Settings.PREVIOUS_KEY, TestKeys.KEY);
+		standalone(rotating).close();
+		GossipNode rolledBack = standalone(withKey(TestKeys.KEY));
+		assertThat(valuesOf(rolledBack)).containsOnlyKeys("sms");
+		save(rolledBack, "mail", "off");
+		standalone(rotating).close();
+		assertThat(valuesOf(standalone(withKey(TestKeys.OTHER_KEY)))).containsOnlyKeys("sms", "mail");
+	}
+
+	@Test
+	void theLogNamesTheFileOfAnotherKeyAndTheNameThatMakesItCount() throws IOException {
+		save(standalone(withKey(TestKeys.KEY)), "sms", "off");
+		this.nodes.close();
+		Pattern advice = Pattern.compile("cluster values in (\\S+) in .* rename that file to (\\S+)");
+		try (CapturedLog log = new CapturedLog()) {
+			standalone(withKey(TestKeys.OTHER_KEY)).close();
+			MatchResult names = advice.matcher(log.text()).results().findFirst().orElseThrow();
+			Path folder = this.home.resolve(".gossip");
+			Files.move(folder.resolve(names.group(1)), folder.resolve(names.group(2)));
+			assertThat(valuesOf(standalone(withKey(TestKeys.OTHER_KEY)))).containsEntry("sms", "off");
+			assertThat(advice.matcher(log.text()).results()).hasSize(1);
+		}
 	}
 
 }

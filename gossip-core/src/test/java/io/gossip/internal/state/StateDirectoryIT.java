@@ -10,6 +10,7 @@ import java.util.Objects;
 
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
@@ -216,7 +217,9 @@ class StateDirectoryIT {
 		first.cluster().jobs().schedule("job", (time) -> time.plus(Duration.ofDays(1)), (time) -> {
 		});
 		StateFile file = file("n");
-		List<Path> paths = List.of(file.path(), file.values().file().path(), file.jobs().file().path());
+		StateFile.Entries values = StateFile.Entries.ofValues(this.directory,
+				StateFile.fileName("cluster", NodeId.ofName(first.config().get(Settings.CLUSTER), "")));
+		List<Path> paths = List.of(file.path(), values.file().path(), file.jobs().file().path());
 		eventually("all is saved", () -> paths.stream().allMatch(Files::exists));
 		Files.move(this.directory, this.directory.resolveSibling("moved"));
 		if (isChanged) {
@@ -225,7 +228,7 @@ class StateDirectoryIT {
 		}
 		first.halt();
 		assertThat(file.read().incarnation()).isPositive();
-		assertThat(file.values().read()).hasSize(1);
+		assertThat(values.read()).hasSize(1);
 		assertThat(file.jobs().read()).hasSize(1);
 	}
 

@@ -11,7 +11,8 @@ import org.springframework.test.context.ContextCustomizerFactory;
  * seeds, no key, no quorum and no state directory, even if {@code application.yml} sets
  * others, so that a test never joins a real cluster or the nodes of another build.
  * Properties that a test sets itself take precedence. {@code gossip.test.isolated=false}
- * turns the isolation off.
+ * turns the isolation off, but still makes {@code memory} the default store of cluster
+ * values.
  *
  * <p>
  * Only the Spring TestContext Framework reads the entry in {@code spring.factories} that

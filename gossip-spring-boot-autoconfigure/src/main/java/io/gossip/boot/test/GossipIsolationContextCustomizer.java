@@ -23,6 +23,8 @@ final class GossipIsolationContextCustomizer implements ContextCustomizer {
 
 	private static final String ISOLATED_PROPERTY = "gossip.test.isolated";
 
+	private static final String STORE_PROPERTY = "gossip.values.store";
+
 	/**
 	 * The name of the property source that this class adds. The auto-configuration
 	 * detects an isolated test by this name.
@@ -39,10 +41,14 @@ final class GossipIsolationContextCustomizer implements ContextCustomizer {
 	public void customizeContext(ConfigurableApplicationContext context,
 			MergedContextConfiguration mergedContextConfiguration) {
 		ConfigurableEnvironment environment = context.getEnvironment();
+		MutablePropertySources sources = environment.getPropertySources();
 		if (!environment.getProperty(ISOLATED_PROPERTY, Boolean.class, true)) {
+			// Saved flags would reach the next test, and the developer's next run.
+			if (!environment.containsProperty(STORE_PROPERTY)) {
+				sources.addLast(new MapPropertySource("gossipTestDefaults", Map.of(STORE_PROPERTY, "memory")));
+			}
 			return;
 		}
-		MutablePropertySources sources = environment.getPropertySources();
 		MapPropertySource isolation = new MapPropertySource(SOURCE_NAME, ISOLATION);
 		// The properties that the test itself sets come before the first of these
 		// sources, so that they still override the isolation.

@@ -171,6 +171,19 @@ class GossipTestIsolationIT {
 	}
 
 	@Nested
+	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
+			properties = { "gossip.test.isolated=false", "gossip.transport.bind-address=127.0.0.1",
+					"gossip.transport.port=0", "spring.config.name=none" })
+	class ATestThatIsNotIsolatedAndNamesNoStore {
+
+		@Test
+		void savesNoValues(@Autowired GossipNode node) {
+			assertThat(node.config().get(Settings.VALUES_STORE)).isEqualTo(ValueStorage.MEMORY);
+		}
+
+	}
+
+	@Nested
 	@SpringBootTest(classes = { Application.class, SeedsOfARealCluster.class },
 			webEnvironment = SpringBootTest.WebEnvironment.NONE)
 	class ATestOfAnApplicationWithASeedProvider {

@@ -72,6 +72,25 @@ class EarlierValuesIT {
 	}
 
 	@Test
+	void theFileInTheHomeBelongsToTheFirstKeyThatFindsIt() throws IOException {
+		restore(".gossip/gossip-orders-12fcf4b569074bc5.values");
+		assertOpens("05.089559", "05.231", "--gossip.security.key=" + TestKeys.KEY);
+		try (ConfigurableApplicationContext other = start("--gossip.security.key=" + TestKeys.OTHER_KEY)) {
+			assertThat(JdbcValuesContract.whenReady(other)).isEmpty();
+		}
+		assertOpens("05.089559", "05.231", "--gossip.security.key=" + TestKeys.KEY);
+	}
+
+	@Test
+	void theOwnFileOfANamedNodeIsSetAsideAndNotWrittenAgain() throws IOException {
+		restore(NAMED + ".values");
+		start(DIRECTORY).close();
+		assertThat(TemporaryHome.path().resolve(NAMED + ".values")).doesNotExist();
+		assertThat(TemporaryHome.path().resolve(NAMED + ".values.taken"))
+			.hasBinaryContent(Golden.bytes(RECORDING, NAMED + ".values"));
+	}
+
+	@Test
 	void theRecordOfAJobKeepsItsFailure() throws IOException {
 		restore(NAMED + ".state");
 		restore(NAMED + ".jobs");
