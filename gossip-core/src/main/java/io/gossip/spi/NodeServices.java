@@ -126,10 +126,16 @@ public interface NodeServices {
 
 	/**
 	 * Waits until the node has the cluster's values, or until the join timeout has passed
-	 * since its start. That needs the join and, unless a member that is ready has sent
-	 * them, a read of the database in which they are saved.
+	 * since its start. That needs the join and, unless a running instance of the same
+	 * service has sent them, a read of the database in which they are saved.
 	 */
 	void awaitValues();
+
+	/**
+	 * Says that values can be changed at any time. If the running node saves them in a
+	 * database, it then creates their table at once or, if it cannot, warns.
+	 */
+	void requireValueTable();
 
 	/**
 	 * Sets whether the application's cluster events, changes of values and messages wait

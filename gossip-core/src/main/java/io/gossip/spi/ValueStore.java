@@ -31,6 +31,20 @@ public interface ValueStore {
 	void update(Function<List<byte[]>, Merged> merge) throws IOException;
 
 	/**
+	 * The store can be reached, but refuses the request until somebody changes its
+	 * set-up, as for a missing table or permission.
+	 */
+	final class Refusal extends IOException {
+
+		private static final long serialVersionUID = 1L;
+
+		public Refusal(String message, Throwable cause) {
+			super(message, cause);
+		}
+
+	}
+
+	/**
 	 * The content of a store.
 	 *
 	 * @param entries the entries, in any order

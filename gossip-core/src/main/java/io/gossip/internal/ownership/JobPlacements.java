@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.gossip.Member;
+import io.gossip.ServiceMetadata;
 import io.gossip.internal.jobs.JobOwners;
 import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.jobs.JobTerms;
@@ -88,10 +89,15 @@ record JobPlacements(RunningWork work) implements JobOwners {
 		@Override
 		public boolean awaitsInitialDelay() {
 			return assignee() == null
-					&& ((this.assignment.isCandidate() && this.assignment.delayed().contains(this.job))
+					&& ((this.assignment.isCandidate() && isDelayed(self(), this.assignment.delayed()))
 							|| this.assignment.present()
 								.anyMatch((rival) -> rival.statement().isCandidate()
-										&& rival.statement().delayed().contains(this.job)));
+										&& isDelayed(rival.member(), rival.statement().delayed())));
+		}
+
+		/** An instance that waits for its table lists all its jobs as delayed. */
+		private boolean isDelayed(Member instance, Set<Key> delayed) {
+			return delayed.contains(this.job) && !instance.metadata().containsKey(ServiceMetadata.VALUES);
 		}
 
 		@Override

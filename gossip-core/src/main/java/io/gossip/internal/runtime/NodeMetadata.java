@@ -28,9 +28,9 @@ final class NodeMetadata {
 
 	/**
 	 * The library has 32 entries and 4,096 bytes of a record. These limits leave room for
-	 * the three entries that each run adds: start time, readiness and ownership.
+	 * the four entries that a run adds: start time, readiness, ownership and values.
 	 */
-	private static final int MAX_LIBRARY_ENTRIES = 29;
+	private static final int MAX_LIBRARY_ENTRIES = 28;
 
 	private static final int MAX_LIBRARY_BYTES = 3968;
 

@@ -42,6 +42,7 @@ import io.gossip.internal.state.StateFile;
 import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
@@ -214,7 +215,8 @@ public final class NodeRuntime {
 				}
 			}
 			this.id = chooseId();
-			StateFile file = StateFile.open(this.config);
+			StateFile file = StateFile.open(this.config,
+					(problem) -> this.components.warnings().raise(Warning.STATE_UNUSABLE, "full", problem));
 			new NodeRun(this.components, this.id, this.transport.bind(this.config), file, this.joined)
 				.start(isContinued ? previous : null, (opened) -> {
 					checkOpen();
@@ -258,8 +260,7 @@ public final class NodeRuntime {
 
 	void awaitValues() {
 		NodeRun current = this.run;
-		if (current != null) {
-			this.calls.checkMayBlock();
+		if (current != null && !this.scheduler.isNodeThread()) {
 			this.scheduler.awaitQuietly(current.savedValues.expect(), this.config.get(Settings.JOIN_TIMEOUT)
 				.minusNanos(this.scheduler.nanoTime() - current.startedNanos));
 			this.components.values().awaitDerivations();

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.internal.monitor.MonitoredNode;
 import io.gossip.internal.ownership.OwnershipNode;
@@ -60,8 +61,13 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	}
 
 	@Override
-	public boolean hasSnapshot() {
-		return Boolean.TRUE.equals(this.run.driver.read(GossipEngine::hasSnapshot));
+	public void askForValues(NodeId member) {
+		this.run.driver.input((engine, nowNanos) -> engine.askForValues(nowNanos, member));
+	}
+
+	@Override
+	public boolean hasValuesOf(NodeId member) {
+		return Boolean.TRUE.equals(this.run.driver.read((engine) -> engine.hasValuesOf(member)));
 	}
 
 	@Override

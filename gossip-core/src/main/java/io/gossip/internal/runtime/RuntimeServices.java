@@ -129,6 +129,14 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public void requireValueTable() {
+		NodeRun run = this.runtime.activeRun();
+		if (run != null) {
+			this.node.scheduler().execute(run.savedValues::requireTable);
+		}
+	}
+
+	@Override
 	public void setEventsHeld(boolean isHeld) {
 		this.node.events().application().setHeld(isHeld);
 		this.node.values().setHeld(isHeld);

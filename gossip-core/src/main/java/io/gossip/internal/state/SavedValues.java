@@ -2,15 +2,21 @@ package io.gossip.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.MemberStatus;
+import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
@@ -18,7 +24,6 @@ import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
-import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +48,9 @@ public final class SavedValues {
 
 	private static final Duration DATABASE_RETRY_DELAY = Duration.ofSeconds(2);
 
+	/** How often the table is compared, and the longest backoff after its refusals. */
+	private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(30);
+
 	private static final Duration FILE_RETRY_DELAY = Duration.ofSeconds(10);
 
 	private static final Duration LAST_SAVE_TIMEOUT = Duration.ofSeconds(2);
@@ -66,6 +74,10 @@ public final class SavedValues {
 
 	private final List<ValueSaver> savers = new ArrayList<>();
 
+	private final @Nullable ValueSaver database;
+
+	private final StandIn standIn;
+
 	private final CompletableFuture<Void> known = new CompletableFuture<>();
 
 	private volatile CompletableFuture<?> closed = CompletableFuture.completedFuture(null);
@@ -74,6 +86,14 @@ public final class SavedValues {
 	private @Nullable Values values;
 
 	private volatile boolean isAwaited;
+
+	/** See {@link ServiceMetadata#VALUES}. */
+	private volatile boolean isTableUnread;
+
+	/** Whether the last save has more to do than to compare. */
+	private volatile boolean isLastSaveNeeded;
+
+	private @Nullable Subscription comparison;
 
 	private boolean hasWritten;
 
@@ -88,17 +108,48 @@ public final class SavedValues {
 		sites.open(config, warnings)
 			.forEach((kind, store) -> this.savers
 				.add(new ValueSaver(kind, new ValueExchange(store, scheduler, warnings), policy)));
+		this.database = this.savers.stream().filter((saver) -> saver.kind == StoreKind.DATABASE).findAny().orElse(null);
+		this.standIn = new StandIn(node, scheduler, this::review);
 	}
 
 	/** Reads the stores. It blocks the starting thread. */
 	public void read() {
-		this.savers.forEach(ValueSaver::read);
+		for (ValueSaver saver : this.savers) {
+			if (!saver.read() && saver.kind == StoreKind.DATABASE) {
+				this.isTableUnread = true;
+			}
+		}
+	}
+
+	/** Adds what the other members must know to the metadata. Any thread may call it. */
+	public void describe(Map<String, String> metadata) {
+		if (this.isTableUnread) {
+			metadata.put(ServiceMetadata.VALUES, "unread");
+		}
 	}
 
 	/** Restores what has been {@link #read}, and from now on saves these values. */
 	public void open(Values current) {
 		this.values = current;
 		this.savers.forEach(ValueSaver::open);
+		if (this.database != null) {
+			planComparison(this.database);
+		}
+	}
+
+	/** A failover or a restored backup can take rows away that have been saved. */
+	private void planComparison(ValueSaver table) {
+		this.comparison = this.scheduler.schedule(COMPARISON_INTERVAL.toNanos(), () -> {
+			planComparison(table);
+			if ((this.isAwaited || Objects.requireNonNull(this.values).revision() != 0) && turn() == 0) {
+				table.compare();
+			}
+		});
+	}
+
+	/** Each service takes its own turns, because it may have its own database. */
+	private long turn() {
+		return this.node.instances().takeWhile((member) -> !member.id().equals(this.node.self().id())).count();
 	}
 
 	/** Follows a step of the engine. This runs for every packet. */
@@ -109,22 +160,27 @@ public final class SavedValues {
 		for (int i = 0; i < this.savers.size(); i++) {
 			this.savers.get(i).review();
 		}
+		if (this.isTableUnread && this.database != null && (this.database.isRead() || this.standIn.find())) {
+			this.isTableUnread = false;
+			this.node.publishMetadata();
+		}
 		if (!this.known.isDone() && this.node.phase() != NodePhase.JOINING
-				&& (this.node.phase() != NodePhase.JOINED || !awaitsDatabase())) {
+				&& (this.node.phase() != NodePhase.JOINED || !awaitsTable())) {
 			this.known.complete(null);
 		}
 	}
 
-	/** Members that have no values either cannot stand in for the database. */
-	private boolean awaitsDatabase() {
-		return this.savers.stream().anyMatch((saver) -> saver.kind == StoreKind.DATABASE && !saver.isRead())
-				&& !(this.node.hasSnapshot() && Objects.requireNonNull(this.values).revision() != 0
-						&& this.node.view().members().stream().anyMatch(this::isOtherAndReady));
+	/** A refusal ends the wait, because it would not end by itself. */
+	private boolean awaitsTable() {
+		return this.isTableUnread && Objects.requireNonNull(this.database).refusals() == 0;
 	}
 
-	/** A member that is still starting may be waiting for the database itself. */
-	private boolean isOtherAndReady(Member member) {
-		return !member.id().equals(this.node.self().id()) && !member.metadata().containsKey(ServiceMetadata.NOT_READY);
+	/** Warns from now on if there is no table, even before a value needs it. */
+	public void requireTable() {
+		this.isAwaited = true;
+		if (this.database != null) {
+			this.database.require();
+		}
 	}
 
 	/**
@@ -161,8 +217,7 @@ public final class SavedValues {
 	 * Beside a database, a file may well be temporary, and so does not count as saved.
 	 */
 	private boolean isDecisive(ValueSaver saver) {
-		return saver.kind == StoreKind.DATABASE
-				|| this.savers.stream().noneMatch((each) -> each.kind == StoreKind.DATABASE);
+		return saver.kind == StoreKind.DATABASE || this.database == null;
 	}
 
 	/** Writes the files again, because somebody has deleted them. */
@@ -186,7 +241,11 @@ public final class SavedValues {
 	/** Begins the last save. */
 	public void close() {
 		this.known.complete(null);
+		if (this.comparison != null) {
+			this.comparison.close();
+		}
 		if (this.values != null) {
+			this.isLastSaveNeeded = this.savers.stream().anyMatch(ValueSaver::isBehind);
 			this.closed = CompletableFuture.allOf(this.savers.stream()
 				.map((saver) -> mattersIfUnsaved(saver) ? logFailure(saver, saver.close()) : saver.close())
 				.toArray(CompletableFuture<?>[]::new));
@@ -200,11 +259,11 @@ public final class SavedValues {
 
 	/** Waits for the last save. Any thread but the node thread may call this method. */
 	public void awaitClosed() {
-		if (!this.scheduler.awaitQuietly(this.closed, LAST_SAVE_TIMEOUT)) {
+		if (!this.scheduler.awaitQuietly(this.closed, LAST_SAVE_TIMEOUT) && this.isLastSaveNeeded) {
 			LOGGER.warn("This node stops, although its last save of the cluster values has not finished within {} s",
 					LAST_SAVE_TIMEOUT.toSeconds());
-			this.closed = CompletableFuture.completedFuture(null);
 		}
+		this.closed = CompletableFuture.completedFuture(null);
 	}
 
 	/** What the saved values need from a run. */
@@ -216,8 +275,23 @@ public final class SavedValues {
 
 		ClusterView view();
 
-		/** Returns whether another member has sent all its values. */
-		boolean hasSnapshot();
+		/** Returns the live instances of this node's service, including this one. */
+		default Stream<Member> instances() {
+			return view().membersOf(ServiceMetadata.serviceOf(self().metadata())).stream().map(MemberStatus::member);
+		}
+
+		void askForValues(NodeId member);
+
+		/**
+		 * Returns whether a member has answered {@link #askForValues} with all its
+		 * values.
+		 */
+		boolean hasValuesOf(NodeId member);
+
+		/**
+		 * Publishes the metadata again, because {@link SavedValues#describe} has changed.
+		 */
+		void publishMetadata();
 
 		/** Merges saved entries into the values, in a step of the engine. */
 		void restoreValues(List<byte[]> entries);
@@ -232,18 +306,13 @@ public final class SavedValues {
 		}
 
 		@Override
-		public Duration delay(StoreKind kind, boolean isRetry) {
-			if (kind != StoreKind.DATABASE) {
+		public Duration delay(ValueSaver saver, boolean isRetry) {
+			if (saver.kind != StoreKind.DATABASE) {
 				return isRetry ? FILE_RETRY_DELAY : DELAY;
 			}
-			// Each service takes its own turns, because it may have its own database.
-			Member self = SavedValues.this.node.self();
-			long earlier = SavedValues.this.node.view()
-				.membersOf(self.service().map(Names::normalizeService).orElse(""))
-				.stream()
-				.takeWhile((status) -> !status.member().id().equals(self.id()))
-				.count();
-			return TURN.multipliedBy(earlier).plus(isRetry ? DATABASE_RETRY_DELAY : DELAY);
+			Duration backoff = DATABASE_RETRY_DELAY.multipliedBy(1L << Math.min(Math.max(0, saver.refusals() - 1), 10));
+			return TURN.multipliedBy(turn())
+				.plus(isRetry ? Collections.min(List.of(backoff, COMPARISON_INTERVAL)) : DELAY);
 		}
 
 		@Override
@@ -269,6 +338,10 @@ public final class SavedValues {
 			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || SavedValues.this.isAwaited)) {
 				return "This node cannot read the cluster values from " + saver + ": " + problem
 						+ ". Until it can, it has only those that other members know, and changes are unsaved.";
+			}
+			if (values().revision() == 0 && saver.refusals() > 0 && saver.isRead()) {
+				return "This node will be unable to save a change of the cluster values, because it cannot write to "
+						+ saver + ": " + problem + ".";
 			}
 			return (values().revision() != 0 && mattersIfUnsaved(saver)) ? unsaved(saver, problem) : null;
 		}

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.gossip.NodeId;
@@ -81,23 +82,25 @@ public final class StateFile {
 
 	/**
 	 * Returns the state file of a node and checks that its directory can be written to.
+	 * @param onFull gets a warning if the volume is full, which leaves its files readable
 	 * @return the file, or null if the node has no state directory or no name. The next
 	 * process of an unnamed node is another member, and would repeat a run if it took
 	 * over an outdated record of a job.
-	 * @throws InvalidSettingException if the directory cannot be created or written to
+	 * @throws InvalidSettingException if the directory cannot be created, or may not be
+	 * written to
 	 */
-	public static @Nullable StateFile open(GossipConfig node) {
+	public static @Nullable StateFile open(GossipConfig node, Consumer<String> onFull) {
 		Path directory = node.find(Settings.STATE_DIRECTORY).orElse(null);
 		if (directory == null) {
 			return null;
 		}
-		checkWritable(directory);
+		checkWritable(directory, onFull);
 		return node.find(Settings.NODE_NAME)
 			.map((name) -> new StateFile(directory.toAbsolutePath(), node.get(Settings.CLUSTER), name))
 			.orElse(null);
 	}
 
-	private static void checkWritable(Path directory) {
+	private static void checkWritable(Path directory, Consumer<String> onFull) {
 		try {
 			if (!Files.isDirectory(directory)) {
 				// Check first, because createDirectories() fails if the path is a link to
@@ -117,6 +120,11 @@ public final class StateFile {
 			}
 		}
 		catch (IOException | SecurityException ex) {
+			if (Files.isDirectory(directory) && Files.isWritable(directory) && directory.toFile().getTotalSpace() > 0) {
+				onFull.accept("This node cannot write to its state directory " + directory + ": " + ex
+						+ ". It starts with what is saved there, but can save no change. Check the free space.");
+				return;
+			}
 			throw new InvalidSettingException(SETTING, "'" + directory + "'",
 					"must be a directory that this process can create and write to; the attempt failed with " + ex);
 		}

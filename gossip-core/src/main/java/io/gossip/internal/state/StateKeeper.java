@@ -146,14 +146,14 @@ public final class StateKeeper {
 			this.jobsWritten = null;
 			this.handedOver = this.newest;
 			this.writer.execute(() -> {
-				Exception failure = write(versions, records);
+				Throwable failure = write(versions, records);
 				this.scheduler.execute(() -> onWritten(failure, written));
 			});
 		}
 	}
 
 	/** Writes the given parts, and also the others if the state has been deleted. */
-	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> records) {
+	private @Nullable Throwable write(@Nullable Versions versions, @Nullable List<byte[]> records) {
 		Saved all = new Saved(Objects.requireNonNullElse(versions, this.stored.versions()),
 				Objects.requireNonNullElse(records, this.stored.jobs()));
 		this.stored = all;
@@ -170,12 +170,12 @@ public final class StateKeeper {
 			}
 			return null;
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (Throwable ex) {
 			return ex;
 		}
 	}
 
-	private void onWritten(@Nullable Exception failure, @Nullable CompletableFuture<Void> written) {
+	private void onWritten(@Nullable Throwable failure, @Nullable CompletableFuture<Void> written) {
 		if (written != null) {
 			written.complete(null);
 		}

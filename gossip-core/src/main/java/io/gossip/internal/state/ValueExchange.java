@@ -17,42 +17,70 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The blocking part of saving values: it merges a node's entries with those of a store.
+ * One thread at a time uses it.
  */
-record ValueExchange(ValueStore store, Scheduler scheduler, Warnings warnings) {
+final class ValueExchange {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
-	/** Saves some entries. If there are none, it only reads, which creates nothing. */
-	Result run(List<byte[]> own) {
+	final ValueStore store;
+
+	final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private boolean isRead;
+
+	ValueExchange(ValueStore store, Scheduler scheduler, Warnings warnings) {
+		this.store = store;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+	}
+
+	/**
+	 * Saves some entries. If there are none, it only reads, which creates nothing.
+	 * @param isRequired whether to update the store even so, which shows that it exists
+	 */
+	Result run(List<byte[]> own, boolean isRequired) {
+		Result result = new Result();
+		boolean isUpdate = isRequired || !own.isEmpty();
 		try {
-			return new Result(own.isEmpty() ? read() : update(own), null);
+			// A store that refuses the update can still give its values.
+			if (!this.isRead || !isUpdate) {
+				read(result);
+			}
+			if (isUpdate) {
+				update(own, result);
+			}
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (Throwable ex) {
+			result.isRefused = ex instanceof ValueStore.Refusal;
 			// The JDK's subclasses have only the name of the file as their message.
-			return new Result(List.of(),
-					(ex.getClass() == IOException.class) ? String.valueOf(ex.getMessage()) : ex.toString());
+			result.problem = (result.isRefused || ex.getClass() == IOException.class) ? String.valueOf(ex.getMessage())
+					: ex.toString();
 		}
+		result.isRead = this.isRead;
+		return result;
 	}
 
-	private List<byte[]> read() throws IOException {
+	private void read(Result result) throws IOException {
 		ValueStore.Saved saved = this.store.read();
-		if (saved.entries().isEmpty()) {
-			return List.of();
-		}
 		ValueMerge merge = merge(List.of(), saved.entries());
-		LOGGER.info("Restored {} cluster value{} from {}, saved at {}", merge.values(),
-				(merge.values() == 1) ? "" : "s", this.store, saved.time().truncatedTo(ChronoUnit.SECONDS));
-		return merge.news();
+		result.news.addAll(merge.news());
+		if (!this.isRead && !saved.entries().isEmpty()) {
+			LOGGER.info("Restored {} cluster value{} from {}, saved at {}", merge.values(),
+					(merge.values() == 1) ? "" : "s", this.store, saved.time().truncatedTo(ChronoUnit.SECONDS));
+		}
+		this.isRead = true;
 	}
 
-	private List<byte[]> update(List<byte[]> own) throws IOException {
-		List<byte[]> news = new ArrayList<>();
+	private void update(List<byte[]> own, Result result) throws IOException {
 		this.store.update((stored) -> {
 			ValueMerge merge = merge(own, stored);
-			news.addAll(merge.news());
+			result.news.addAll(merge.news());
+			result.wasIncomplete = merge.isStoreBehind();
 			return new ValueStore.Merged(merge.entries(), merge.forgotten());
 		});
-		return news;
 	}
 
 	private ValueMerge merge(List<byte[]> own, List<byte[]> stored) {
@@ -66,13 +94,24 @@ record ValueExchange(ValueStore store, Scheduler scheduler, Warnings warnings) {
 		return ValueMerge.of(own, valid, this.scheduler.now());
 	}
 
-	/**
-	 * The outcome of an exchange.
-	 *
-	 * @param news the entries that only the store had
-	 * @param problem why it has failed, or null
-	 */
-	record Result(List<byte[]> news, @Nullable String problem) {
+	/** What an exchange has found out, even if it has then failed. */
+	static final class Result {
+
+		/** The entries that only the store had. */
+		final List<byte[]> news = new ArrayList<>();
+
+		/** Why it has failed, or null. */
+		@Nullable String problem;
+
+		/** Whether the problem is a {@link ValueStore.Refusal}. */
+		boolean isRefused;
+
+		/** Whether this or an earlier exchange has read the store. */
+		boolean isRead;
+
+		/** Whether the store lacked some of the node's entries. */
+		boolean wasIncomplete;
+
 	}
 
 }

@@ -27,6 +27,9 @@ final class ValueSaver {
 	/** How long the start waits for a database, which is then read in the background. */
 	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(3);
 
+	/** Stands for the revision of a store that lacks something. */
+	private static final int UNSAVED = -1;
+
 	final StoreKind kind;
 
 	private final ValueExchange exchange;
@@ -50,7 +53,14 @@ final class ValueSaver {
 	/** Whether the next exchange follows the current one without a delay. */
 	private boolean isUrgent;
 
-	private boolean hasFailed;
+	/** Whether the current exchange only checks that the store still has everything. */
+	private boolean isComparing;
+
+	/** Whether the store must exist even while there are no values. */
+	private boolean isRequired;
+
+	/** How many exchanges in a row the store has refused. */
+	private int refusals;
 
 	private boolean isRead;
 
@@ -63,7 +73,7 @@ final class ValueSaver {
 		this.kind = kind;
 		this.exchange = exchange;
 		this.owner = owner;
-		this.scheduler = exchange.scheduler();
+		this.scheduler = exchange.scheduler;
 		this.worker = new LimitedExecutor(this.scheduler, 1);
 	}
 
@@ -71,15 +81,23 @@ final class ValueSaver {
 		return this.isRead;
 	}
 
-	/** Reads the store. It blocks the starting thread. */
-	void read() {
+	int refusals() {
+		return this.refusals;
+	}
+
+	/**
+	 * Reads the store, and returns whether that has succeeded. It blocks the starting
+	 * thread.
+	 */
+	boolean read() {
 		if (this.kind == StoreKind.DATABASE) {
 			this.firstRead = inBackground(List.of());
 			this.scheduler.awaitQuietly(this.firstRead, FIRST_READ_TIMEOUT);
 		}
 		else {
-			this.firstRead.complete(this.exchange.run(List.of()));
+			this.firstRead.complete(this.exchange.run(List.of(), false));
 		}
+		return this.firstRead.getNow(new Result()).isRead;
 	}
 
 	/** Restores what has been {@link #read}, at once or when it arrives. */
@@ -90,12 +108,26 @@ final class ValueSaver {
 	/** Plans an exchange if the store lacks something. This runs for every packet. */
 	void review() {
 		if (!this.isBusy && this.timer == null && !this.isClosed && isBehind()) {
-			this.timer = this.scheduler.schedule(this.owner.delay(this.kind, this.hasFailed).toNanos(), this::begin);
+			this.timer = this.scheduler.schedule(this.owner.delay(this, this.savedRevision == UNSAVED).toNanos(),
+					this::begin);
 		}
 	}
 
-	private boolean isBehind() {
-		return this.hasFailed || this.savedRevision != this.owner.values().revision();
+	boolean isBehind() {
+		return !this.isRead || this.isUrgent || this.savedRevision != this.owner.values().revision();
+	}
+
+	/** Checks that the store still has what it had, unless an exchange is due anyway. */
+	void compare() {
+		if (!isBehind()) {
+			begin();
+		}
+	}
+
+	/** Makes sure, from now on, that the store exists. */
+	void require() {
+		this.isRequired = true;
+		var unused = saveNow();
 	}
 
 	/**
@@ -115,6 +147,7 @@ final class ValueSaver {
 		}
 		cancelTimer();
 		this.isBusy = true;
+		this.isComparing = !isBehind();
 		this.isUrgent = false;
 		CompletableFuture<Optional<String>> outcome = this.next;
 		this.next = new CompletableFuture<>();
@@ -123,7 +156,8 @@ final class ValueSaver {
 	}
 
 	private CompletableFuture<Result> inBackground(List<byte[]> own) {
-		return CompletableFuture.supplyAsync(() -> this.exchange.run(own), this.worker);
+		boolean required = this.isRequired;
+		return CompletableFuture.supplyAsync(() -> this.exchange.run(own, required), this.worker);
 	}
 
 	private void follow(CompletableFuture<Result> running, int revision, CompletableFuture<Optional<String>> outcome) {
@@ -131,28 +165,43 @@ final class ValueSaver {
 			end(running.join(), revision, outcome);
 			return;
 		}
-		this.timer = this.scheduler.schedule(EXCHANGE_TIMEOUT.toNanos(),
-				() -> this.owner.report(this, "it has not answered within " + EXCHANGE_TIMEOUT.toSeconds() + " s"));
+		watch();
 		var unused = running.thenAccept((result) -> this.scheduler.execute(() -> end(result, revision, outcome)));
+	}
+
+	/** A comparison that hangs matters only once a change waits behind it. */
+	private void watch() {
+		this.timer = this.scheduler.schedule(EXCHANGE_TIMEOUT.toNanos(), () -> {
+			if (this.isComparing && !isBehind()) {
+				watch();
+			}
+			else {
+				this.owner.report(this, "it has not answered within " + EXCHANGE_TIMEOUT.toSeconds() + " s");
+			}
+		});
 	}
 
 	private void end(Result result, int revision, CompletableFuture<Optional<String>> outcome) {
 		if (!this.isClosed) {
 			cancelTimer();
-			this.hasFailed = result.problem() != null;
-			if (!this.hasFailed) {
-				this.isRead = true;
-				this.savedRevision = revision;
-				this.owner.restore(result.news());
-			}
-			this.owner.report(this, result.problem());
+			this.isRead = result.isRead;
+			this.refusals = result.isRefused ? this.refusals + 1 : 0;
+			String problem = problemOf(result, this.isComparing);
+			this.savedRevision = (problem == null) ? revision : UNSAVED;
+			this.owner.restore(result.news);
+			this.owner.report(this, problem);
 			this.isBusy = false;
 			if (this.isUrgent) {
 				begin();
 			}
 			review();
 		}
-		outcome.complete(Optional.ofNullable(result.problem()));
+		outcome.complete(Optional.ofNullable(result.problem));
+	}
+
+	/** A comparison that fails leaves nothing unsaved, unless it has found a gap. */
+	private static @Nullable String problemOf(Result result, boolean isComparison) {
+		return (isComparison && !result.wasIncomplete) ? null : result.problem;
 	}
 
 	private void cancelTimer() {
@@ -163,16 +212,18 @@ final class ValueSaver {
 	}
 
 	/**
-	 * Begins the last exchange. A file always gets one, because it may have been deleted.
+	 * Begins the last exchange, even if all was saved, because a file may have been
+	 * deleted or a table restored.
 	 * @return completes when it ends, with the reason if it has failed
 	 */
 	CompletableFuture<Optional<String>> close() {
 		cancelTimer();
 		this.isClosed = true;
 		Values values = this.owner.values();
-		if (values.revision() != 0 && (isBehind() || this.kind != StoreKind.DATABASE)) {
+		if (values.revision() != 0) {
+			boolean isComparison = !isBehind();
 			var unused = inBackground(values.export())
-				.thenAccept((result) -> this.next.complete(Optional.ofNullable(result.problem())));
+				.thenAccept((result) -> this.next.complete(Optional.ofNullable(problemOf(result, isComparison))));
 		}
 		else {
 			this.next.complete(Optional.empty());
@@ -182,7 +233,7 @@ final class ValueSaver {
 
 	@Override
 	public String toString() {
-		return this.exchange.store().toString();
+		return this.exchange.store.toString();
 	}
 
 	/** What a saver needs from its run. */
@@ -191,7 +242,7 @@ final class ValueSaver {
 		Values values();
 
 		/** Returns how long an exchange that is not urgent waits. */
-		Duration delay(StoreKind kind, boolean isRetry);
+		Duration delay(ValueSaver saver, boolean isRetry);
 
 		/** Merges the entries that only a store had, of which there may be none. */
 		void restore(List<byte[]> entries);

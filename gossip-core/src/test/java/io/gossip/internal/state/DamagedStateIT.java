@@ -15,6 +15,7 @@ import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestNodes;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,7 @@ class DamagedStateIT {
 	}
 
 	private StateFile file() {
-		return Objects.requireNonNull(StateFile.open(config().build()));
+		return Objects.requireNonNull(StateFile.open(config().build(), Assertions::fail));
 	}
 
 	private GossipNode start() {

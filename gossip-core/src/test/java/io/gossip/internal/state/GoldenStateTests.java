@@ -22,6 +22,7 @@ import io.gossip.internal.protocol.membership.TestMembers;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.testing.Golden;
 import io.gossip.testing.VirtualTime;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +40,7 @@ class GoldenStateTests {
 			.set(Settings.CLUSTER, "orders")
 			.set(Settings.NODE_NAME, "orders/1")
 			.set(Settings.STATE_DIRECTORY, directory)
-			.build());
+			.build(), Assertions::fail);
 		file.write(new StateFile.Versions(7, 9));
 		file.values().write(List.of(new byte[] { 1, 2, 3 }, new byte[] { 4 }));
 		file.jobs().write(List.of(new byte[] { 5, 6 }));

@@ -20,6 +20,7 @@ import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class StateDirectoryIT {
 	}
 
 	private StateFile file(String name) {
-		return Objects.requireNonNull(StateFile.open(config(name)));
+		return Objects.requireNonNull(StateFile.open(config(name), Assertions::fail));
 	}
 
 	private static long incarnationOf(GossipNode node) {

@@ -17,6 +17,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.state.StateFile.Versions;
 import io.gossip.internal.support.ChecksummedFile;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,7 @@ class StateFileTests {
 			.set(Settings.NODE_NAME, name)
 			.set(Settings.STATE_DIRECTORY, this.directory)
 			.build();
-		return Objects.requireNonNull(StateFile.open(node));
+		return Objects.requireNonNull(StateFile.open(node, Assertions::fail));
 	}
 
 	private static String problem(StateFile file) {
@@ -166,7 +167,7 @@ class StateFileTests {
 			.set(Settings.NODE_NAME, "n")
 			.set(Settings.STATE_DIRECTORY, deep)
 			.build();
-		Objects.requireNonNull(StateFile.open(node)).write(new Versions(2, 3));
+		Objects.requireNonNull(StateFile.open(node, Assertions::fail)).write(new Versions(2, 3));
 		assertThat(deep).isNotEmptyDirectory();
 	}
 
@@ -178,9 +179,11 @@ class StateFileTests {
 			.set(Settings.NODE_NAME, "n")
 			.set(Settings.STATE_DIRECTORY, target)
 			.build();
-		Objects.requireNonNull(StateFile.open(node)).write(new Versions(2, 3));
+		Objects.requireNonNull(StateFile.open(node, Assertions::fail)).write(new Versions(2, 3));
 		Path link = Files.createSymbolicLink(this.directory.resolve("link"), target);
-		assertThat(Objects.requireNonNull(StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, link).build()))
+		assertThat(Objects
+			.requireNonNull(
+					StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, link).build(), Assertions::fail))
 			.read()).isEqualTo(new Versions(2, 3));
 	}
 
@@ -190,7 +193,8 @@ class StateFileTests {
 		GossipConfig node = GossipConfig.builder().set(Settings.NODE_NAME, "n").build();
 		for (Path bad : List.of(occupied, occupied.resolve("below"))) {
 			assertThatExceptionOfType(InvalidSettingException.class)
-				.isThrownBy(() -> StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, bad).build()))
+				.isThrownBy(() -> StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, bad).build(),
+						Assertions::fail))
 				.matches((ex) -> ex.setting().equals("node.state-directory"))
 				.withMessageContaining(bad.toString())
 				.withMessageContaining("create and write to");
@@ -207,7 +211,8 @@ class StateFileTests {
 			.set(Settings.NODE_NAME, "n")
 			.set(Settings.STATE_DIRECTORY, Path.of("/proc/self"))
 			.build();
-		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> StateFile.open(node))
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> StateFile.open(node, Assertions::fail))
 			.withMessageContaining("create and write to");
 	}
 

@@ -10,7 +10,10 @@ import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.Subscription;
 
-/** The {@link ClusterValues} bean, whose blocking methods start the node if necessary. */
+/**
+ * The {@link ClusterValues} bean, whose blocking methods start the node if necessary, and
+ * wait for the values during the start.
+ */
 final class OnDemandValues implements ClusterValues {
 
 	private final ClusterValues values;
@@ -24,25 +27,25 @@ final class OnDemandValues implements ClusterValues {
 
 	@Override
 	public Optional<String> get(String key) {
-		this.starter.startOnDemand();
+		this.starter.startForValues();
 		return this.values.get(key);
 	}
 
 	@Override
 	public SortedMap<String, String> all() {
-		this.starter.startOnDemand();
+		this.starter.startForValues();
 		return this.values.all();
 	}
 
 	@Override
 	public SortedMap<String, ClusterValue> entries() {
-		this.starter.startOnDemand();
+		this.starter.startForValues();
 		return this.values.entries();
 	}
 
 	@Override
 	public void put(String key, String value) {
-		this.starter.startOnDemand();
+		this.starter.startForValues();
 		this.values.put(key, value);
 	}
 
@@ -53,7 +56,7 @@ final class OnDemandValues implements ClusterValues {
 
 	@Override
 	public void remove(String key) {
-		this.starter.startOnDemand();
+		this.starter.startForValues();
 		this.values.remove(key);
 	}
 

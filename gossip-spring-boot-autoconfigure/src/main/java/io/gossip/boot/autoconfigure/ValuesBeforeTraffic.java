@@ -1,19 +1,26 @@
 package io.gossip.boot.autoconfigure;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 
 /**
  * Holds an application that uses the cluster values back until it has them. Spring Boot
- * accepts traffic after this event, and doing so with the defaults could undo a kill
- * switch.
+ * calls the runners after the first of these events, and accepts traffic after the
+ * second. Doing so with the defaults could undo a kill switch.
  */
-record ValuesBeforeTraffic(NodeStarter starter) implements ApplicationListener<ApplicationReadyEvent>, Ordered {
+record ValuesBeforeTraffic(NodeStarter starter) implements ApplicationListener<SpringApplicationEvent>, Ordered {
 
 	@Override
-	public void onApplicationEvent(ApplicationReadyEvent event) {
-		this.starter.awaitExpectedValues();
+	public void onApplicationEvent(SpringApplicationEvent event) {
+		if (event instanceof ApplicationStartedEvent || event instanceof ApplicationReadyEvent) {
+			this.starter.awaitExpectedValues();
+		}
+		if (event instanceof ApplicationReadyEvent) {
+			this.starter.onReady();
+		}
 	}
 
 	@Override

@@ -65,7 +65,7 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 		shared.follow();
 		this.starter.expectValues();
 		return () -> {
-			this.starter.startOnDemand();
+			this.starter.startForValues();
 			return shared.settings();
 		};
 	}

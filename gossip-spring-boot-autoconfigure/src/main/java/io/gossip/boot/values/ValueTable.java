@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
@@ -47,8 +48,9 @@ final class ValueTable implements ValueStore {
 	/** A missing table counts as empty, because only applications with values need it. */
 	@Override
 	public Saved read() throws IOException {
+		AtomicBoolean isConnected = new AtomicBoolean();
 		try {
-			Map<String, Row> rows = this.table.use(/* mayCreate= */ false, this::rows);
+			Map<String, Row> rows = use(/* mayCreate= */ false, isConnected, this::rows);
 			return new Saved(entriesOf(rows),
 					Instant.ofEpochSecond(rows.values().stream().mapToLong(Row::saved).max().orElse(0)));
 		}
@@ -56,32 +58,51 @@ final class ValueTable implements ValueStore {
 			if (JdbcTable.isMissing(ex)) {
 				return Saved.NONE;
 			}
-			throw describe(ex);
+			throw describe(ex, isConnected.get());
 		}
 	}
 
 	@Override
 	public void update(Function<List<byte[]>, Merged> merge) throws IOException {
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+			AtomicBoolean isConnected = new AtomicBoolean();
 			try {
-				if (this.table.use(this.initializeSchema, (connection) -> tryUpdate(connection, merge))) {
+				if (use(this.initializeSchema, isConnected, (connection) -> tryUpdate(connection, merge))) {
 					return;
 				}
 			}
 			catch (SQLException ex) {
+				if (JdbcTable.isMissing(ex)) {
+					// The caller learns that the table lacks all its entries.
+					var unused = merge.apply(List.of());
+				}
 				if (!JdbcTable.isConflict(ex)) {
-					throw describe(ex);
+					throw describe(ex, isConnected.get());
 				}
 			}
 		}
 		throw new IOException("other instances keep changing the same rows");
 	}
 
-	private static IOException describe(SQLException failure) {
-		return new IOException(JdbcTable.isMissing(failure)
-				? "it does not exist. Create it with the script classpath:io/gossip/boot/values/schema.sql or, unless"
-						+ " you use Flyway, set gossip.values.jdbc.initialize-schema=true"
-				: Formats.withRootCause(failure), failure);
+	private <T> T use(boolean mayCreate, AtomicBoolean isConnected, JdbcTable.Work<T> work) throws SQLException {
+		return this.table.use(mayCreate, (connection) -> {
+			isConnected.set(true);
+			return work.apply(connection);
+		});
+	}
+
+	/**
+	 * A connection that is denied is no refusal, because that is how maintenance begins.
+	 */
+	private static IOException describe(SQLException failure, boolean isConnected) {
+		if (JdbcTable.isMissing(failure)) {
+			return new Refusal("it does not exist, but flags, pauses and the last runs of jobs need it. Create it with"
+					+ " the script classpath:io/gossip/boot/values/schema.sql or, unless you use Flyway, set"
+					+ " gossip.values.jdbc.initialize-schema=true", failure);
+		}
+		String problem = Formats.withRootCause(failure);
+		return (isConnected && (JdbcTable.isDenied(failure) || JdbcTable.isRefusal(failure)))
+				? new Refusal(problem, failure) : new IOException(problem, failure);
 	}
 
 	/** Returns false if another instance has changed one of the rows meanwhile. */

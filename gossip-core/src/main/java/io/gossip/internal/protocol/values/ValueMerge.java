@@ -17,9 +17,10 @@ import java.util.TreeSet;
  * to make room or their timestamps are implausible
  * @param news the winning entries that only the store had
  * @param values how many of the entries are not tombstones
+ * @param isStoreBehind whether the store lacks one of the entries
  */
-public record ValueMerge(SortedMap<String, byte[]> entries, SortedSet<String> forgotten, List<byte[]> news,
-		int values) {
+public record ValueMerge(SortedMap<String, byte[]> entries, SortedSet<String> forgotten, List<byte[]> news, int values,
+		boolean isStoreBehind) {
 
 	/** Merges two lists of {@linkplain Values#isRestorable valid} entries. */
 	public static ValueMerge of(List<byte[]> own, List<byte[]> stored, Instant now) {
@@ -27,12 +28,16 @@ public record ValueMerge(SortedMap<String, byte[]> entries, SortedSet<String> fo
 		own.forEach((bytes) -> table.put(ValueEntry.fromBytes(0, now, bytes)));
 		SortedSet<String> forgotten = new TreeSet<>();
 		SortedSet<String> newKeys = new TreeSet<>();
+		SortedSet<String> equalKeys = new TreeSet<>();
 		for (byte[] bytes : stored) {
 			ValueEntry entry = ValueEntry.fromBytes(0, now, bytes);
 			forgotten.add(entry.key);
 			if (table.isNews(entry) && !entry.isTooFarAhead(now)) {
 				table.put(entry);
 				newKeys.add(entry.key);
+			}
+			else if (entry.equals(table.find(entry.key))) {
+				equalKeys.add(entry.key);
 			}
 		}
 		table.trim(Values.MAX_MERGED_BYTES, now);
@@ -48,7 +53,8 @@ public record ValueMerge(SortedMap<String, byte[]> entries, SortedSet<String> fo
 			}
 			values += entry.isRemoved() ? 0 : 1;
 		}
-		return new ValueMerge(entries, forgotten, news, values);
+		return new ValueMerge(entries, forgotten, news, values,
+				entries.keySet().stream().anyMatch((key) -> !newKeys.contains(key) && !equalKeys.contains(key)));
 	}
 
 }
