@@ -99,7 +99,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("simulator.internal.network").uses(ABOVE_THE_ENGINE).and("internal.crypto", "internal.security"),
 			layer("simulator.internal.statistics").uses(ABOVE_THE_ENGINE).and("simulator.internal.network"),
 			layer("simulator.internal.world").uses(ABOVE_THE_ENGINE)
-				.and("internal.seeds", "internal.runtime", "node", "simulator.internal.network",
+				.and("internal.seeds", "internal.runtime", "internal.state", "node", "simulator.internal.network",
 						"simulator.internal.statistics"),
 			layer("simulator.internal.invariant").uses(ABOVE_THE_ENGINE)
 				.and("simulator.internal.network", "simulator.internal.statistics", "simulator.internal.world"),

@@ -53,7 +53,7 @@ public final class JobDeclarations {
 	Subscription add(String name, Duration initialDelay, @Nullable Duration timeout, Timetable timetable,
 			Function<Instant, CompletionStage<?>> task) {
 		// A function that cannot work at all fails the caller instead of the first run.
-		timetable.first(this.scheduler.now());
+		boolean isRare = timetable.isSpacedBy(SavedRuns.MIN_PERIOD, this.scheduler.now());
 		if (!Names.isJob(name)) {
 			throw new IllegalArgumentException("The job name '" + Names.clean(name) + "' must have 1 to "
 					+ Names.MAX_JOB_CHARS + " characters, " + Names.RULE);
@@ -64,7 +64,7 @@ public final class JobDeclarations {
 		}
 		String schedule = timetable.describe() + ((timeout != null) ? ", timeout " + Timetable.format(timeout) : "");
 		Declaration job = new Declaration(name, timetable, task, this.callbacks.newLane(), this.scheduler.now(),
-				this.scheduler.nanoTime(), initialDelay, timeout, Names.fitJob(schedule));
+				this.scheduler.nanoTime(), initialDelay, timeout, Names.fitJob(schedule), isRare);
 		this.counters.addJob(name);
 		if (this.declarations.putIfAbsent(name, job) != null) {
 			throw new IllegalArgumentException(
@@ -138,6 +138,10 @@ public final class JobDeclarations {
 		return this.isUsed;
 	}
 
+	@Nullable Declaration find(String name) {
+		return this.declarations.get(name);
+	}
+
 	Collection<Declaration> declarations() {
 		return this.declarations.values();
 	}
@@ -163,10 +167,11 @@ public final class JobDeclarations {
 	 * @param initialDelay how long this instance leaves it to the others
 	 * @param timeout how long a run may last, or null
 	 * @param schedule the timetable and the timeout in words
+	 * @param isRare whether its times are so far apart that its record is worth saving
 	 */
 	record Declaration(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task,
 			Callbacks.Lane lane, Instant declared, long declaredNanos, Duration initialDelay,
-			@Nullable Duration timeout, String schedule) {
+			@Nullable Duration timeout, String schedule, boolean isRare) {
 
 		@Override
 		public String toString() {

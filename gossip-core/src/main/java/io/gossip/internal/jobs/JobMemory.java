@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobMemory {
 
 	/** A record is forgotten this long after its job was due, because nobody runs it. */
-	private static final Duration RETENTION = Duration.ofDays(30);
+	static final Duration RETENTION = Duration.ofDays(30);
 
 	/** A record from further in the future would keep its job from running. */
 	static final Duration MAX_AHEAD = Duration.ofHours(1);

@@ -164,12 +164,16 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 
 	public void write(DataOutput out) throws IOException {
 		out.writeUTF(this.job);
+		writeWithoutName(out, this.runner);
+	}
+
+	void writeWithoutName(DataOutput out, String shownRunner) throws IOException {
 		out.writeByte(this.stage.code);
 		writeTime(out, this.time);
 		out.writeByte(this.attempt);
 		out.writeByte(this.crashes);
 		out.writeInt(this.revision);
-		out.writeUTF(this.runner);
+		out.writeUTF(shownRunner);
 		writeTime(out, this.started);
 		out.writeInt((int) Math.min(this.duration.toMillis(), Integer.MAX_VALUE));
 		out.writeBoolean(this.next != null);
@@ -184,8 +188,12 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	}
 
 	public static JobRecord read(DataInput in) throws IOException {
-		return new JobRecord(DataStreams.readText(in, "job", Names::isJob), Stage.of(in.readByte()), readTime(in),
-				in.readUnsignedByte(), in.readUnsignedByte(), in.readInt(),
+		return read(DataStreams.readText(in, "job", Names::isJob), in);
+	}
+
+	static JobRecord read(String job, DataInput in) throws IOException {
+		return new JobRecord(job, Stage.of(in.readByte()), readTime(in), in.readUnsignedByte(), in.readUnsignedByte(),
+				in.readInt(),
 				DataStreams.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.MAX_NAME_BYTES)),
 				readTime(in), Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
 	}

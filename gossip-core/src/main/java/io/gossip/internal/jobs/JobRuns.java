@@ -32,7 +32,7 @@ final class JobRuns {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
-	/** How long a run waits for its record to reach the peers and the disk. */
+	/** How long a run waits for its record to reach the peers and the stores. */
 	private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(1);
 
 	/** A run that begins later than this is logged as made up. */

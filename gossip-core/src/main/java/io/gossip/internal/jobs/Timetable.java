@@ -61,6 +61,24 @@ public abstract class Timetable {
 	/** Returns the schedule in words. Any thread may call it. */
 	abstract String describe();
 
+	/** Returns whether the next few times are at least so far apart. */
+	boolean isSpacedBy(Duration gap, Instant now) {
+		Instant time = first(now);
+		try {
+			for (int i = 0; i < 2 && time != null; i++) {
+				Instant next = next(time);
+				if (next != null && next.isBefore(time.plus(gap))) {
+					return false;
+				}
+				time = next;
+			}
+		}
+		catch (RuntimeException ex) {
+			// A calendar may not know its later times yet.
+		}
+		return true;
+	}
+
 	/** Returns the first time after a pause, given one that the pause has skipped. */
 	@Nullable Instant nextAfterPause(Instant skipped, Instant end) {
 		return next(latest(skipped, end));

@@ -6,12 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.internal.jobs.JobMemory;
+import io.gossip.internal.jobs.SavedRuns;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What ownership needs from a run of the node. Only the node thread calls the methods.
  */
-public interface OwnershipNode extends JobMemory.Storage {
+public interface OwnershipNode extends JobMemory.Storage, SavedRuns.Store {
 
 	ClusterView view();
 
@@ -25,6 +26,9 @@ public interface OwnershipNode extends JobMemory.Storage {
 	 * jobs.
 	 */
 	CompletableFuture<Void> expectValues();
+
+	/** Like {@link #expectValues()}, for a node that may have no use for them. */
+	CompletableFuture<Void> whenValuesKnown();
 
 	/**
 	 * Publishes the metadata again, because {@link OwnershipRun#describe} has changed.

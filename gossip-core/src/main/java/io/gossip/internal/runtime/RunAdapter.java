@@ -1,10 +1,12 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.gossip.ClusterValue;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodeId;
@@ -13,9 +15,11 @@ import io.gossip.internal.monitor.MonitoredNode;
 import io.gossip.internal.ownership.OwnershipNode;
 import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
+import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
 
 /** Gives ownership, the monitors and the saved values what they need from one run. */
@@ -79,6 +83,44 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	@Override
 	public CompletableFuture<Void> expectValues() {
 		return this.run.savedValues.expect();
+	}
+
+	@Override
+	public CompletableFuture<Void> whenValuesKnown() {
+		return this.run.savedValues.whenKnown();
+	}
+
+	@Override
+	public boolean keepsRuns() {
+		return this.run.savedValues.keepsRuns();
+	}
+
+	@Override
+	public @Nullable String savedRun(String id) {
+		return this.run.driver.read((engine) -> engine.values().get(Values.runKey(id)));
+	}
+
+	@Override
+	public Map<String, ClusterValue> savedRuns() {
+		return Objects.requireNonNullElse(this.run.driver.read((engine) -> engine.values().runs()), Map.of());
+	}
+
+	@Override
+	public CompletableFuture<Void> saveRun(String id, @Nullable String text) {
+		return CompletableFuture.runAsync(() -> putRun(id, text), this.node.scheduler()::execute)
+			.thenCompose((done) -> this.run.savedValues.saveRun());
+	}
+
+	private void putRun(String id, @Nullable String text) {
+		this.run.driver.input(
+				(engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler().now(), Values.runKey(id), text));
+		if (text != null && phase() == NodePhase.JOINED && savedRun(id) == null) {
+			this.node.warnings()
+				.raise(Warning.TOO_MANY_JOBS, "saved",
+						"The last runs of some jobs are not saved, so a stop of all instances forgets them. The"
+								+ " cluster has room for those of " + Values.MAX_RUNS
+								+ " jobs. Let one job do the work of several.");
+		}
 	}
 
 	@Override

@@ -192,6 +192,24 @@ public final class SavedValues {
 		return this.known;
 	}
 
+	/** Completes like {@link #expect()}, but says nothing about the application. */
+	public CompletableFuture<Void> whenKnown() {
+		return this.known;
+	}
+
+	/** Returns whether there is a store for the last runs of jobs. */
+	public boolean keepsRuns() {
+		return this.savers.stream().anyMatch((saver) -> saver.kind != StoreKind.HOME_FILE);
+	}
+
+	/** Saves the last run of a job at once, except in a store that refuses anyway. */
+	public CompletableFuture<Void> saveRun() {
+		return CompletableFuture.allOf(this.savers.stream()
+			.filter((saver) -> saver.refusals() == 0)
+			.map(ValueSaver::saveNow)
+			.toArray(CompletableFuture<?>[]::new));
+	}
+
 	/**
 	 * Saves a change that this node has made.
 	 * @return completes after the save, with the reason if the change may not last

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import io.gossip.spi.ValueStore;
@@ -65,7 +66,8 @@ final class Takeover implements ValueStore {
 
 	private Saved withFiles(Saved stored) {
 		if (this.taken == null) {
-			this.isIgnored = this.rule == Rule.IGNORE || (this.rule == Rule.IF_EMPTY && !stored.entries().isEmpty());
+			this.isIgnored = this.rule == Rule.IGNORE
+					|| (this.rule == Rule.IF_EMPTY && !stored.entries().stream().allMatch(Values::isRun));
 			this.taken = this.isIgnored ? List.of() : List.copyOf(this.files).stream().map(this::take).toList();
 		}
 		return this.taken.stream().reduce(stored, Saved::and);

@@ -67,7 +67,7 @@ final class ValueExchange {
 		ValueStore.Saved saved = this.store.read();
 		ValueMerge merge = merge(List.of(), saved.entries());
 		result.news.addAll(merge.news());
-		if (!this.isRead && !saved.entries().isEmpty()) {
+		if (!this.isRead && !saved.entries().stream().allMatch(Values::isRun)) {
 			LOGGER.info("Restored {} cluster value{} from {}, saved at {}", merge.values(),
 					(merge.values() == 1) ? "" : "s", this.store, saved.time().truncatedTo(ChronoUnit.SECONDS));
 		}

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.ChecksummedFile;
 import io.gossip.internal.support.OwnerOnly;
 import io.gossip.internal.support.Warning;
@@ -93,7 +95,7 @@ final class ValueFile implements ValueStore {
 	private Saved read(StateFile.Entries source) throws IOException {
 		Path path = source.file().path();
 		try {
-			List<byte[]> found = source.read();
+			List<byte[]> found = toKeep(source.read());
 			return found.isEmpty() ? Saved.NONE : new Saved(found, Files.getLastModifiedTime(path).toInstant());
 		}
 		catch (IOException ex) {
@@ -155,10 +157,15 @@ final class ValueFile implements ValueStore {
 
 	private void replace(Function<List<byte[]>, Merged> merge) throws IOException {
 		List<byte[]> stored = read(this.entries).entries();
-		List<byte[]> merged = List.copyOf(merge.apply(stored).entries().values());
+		List<byte[]> merged = toKeep(merge.apply(stored).entries().values());
 		if (!Arrays.deepEquals(merged.toArray(), stored.toArray())) {
 			this.entries.write(merged);
 		}
+	}
+
+	/** With the last runs in its home, a laptop would make up the night's billing. */
+	private List<byte[]> toKeep(Collection<byte[]> all) {
+		return all.stream().filter((entry) -> this.kind != StoreKind.HOME_FILE || !Values.isRun(entry)).toList();
 	}
 
 	@Override

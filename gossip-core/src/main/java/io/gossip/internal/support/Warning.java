@@ -106,6 +106,9 @@ public enum Warning {
 	/** A scheduled job should have run. */
 	JOB_OVERDUE(null),
 
+	/** A job may have missed a time while all members were stopped. */
+	JOB_MISSED(Duration.ofMinutes(10)),
+
 	/** A run of a scheduled job was interrupted too often. */
 	JOB_ABANDONED(Duration.ofMinutes(10)),
 

@@ -1,5 +1,7 @@
 package io.gossip.internal.text;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Locale;
@@ -69,6 +71,14 @@ public final class Names {
 	public static String list(Collection<?> all, int maxShown) {
 		String shown = String.join(", ", all.stream().limit(maxShown).map(Object::toString).toList());
 		return (all.size() > maxShown) ? shown + " and " + (all.size() - maxShown) + " more" : shown;
+	}
+
+	/** Cuts a valid name to a number of bytes in UTF-8. */
+	public static String cut(String name, int maxBytes) {
+		CharBuffer fitting = CharBuffer.wrap(name);
+		StandardCharsets.UTF_8.newEncoder().encode(fitting, ByteBuffer.allocate(maxBytes), true);
+		// A name that is cut off may end with a space, which would make it invalid.
+		return fitting.flip().toString().strip();
 	}
 
 	/** Makes any text a valid name, which may be empty. */

@@ -134,7 +134,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 	/** Returns false if a value is one of the application. */
 	private boolean keepPause(String key, @Nullable ClusterValue value) {
 		boolean isPause = key.startsWith(Values.PAUSE_PREFIX);
-		if (isPause) {
+		if (isPause && !Values.isRunKey(key)) {
 			this.pauses.compute(key.substring(Values.PAUSE_PREFIX.length()), (id, old) -> value);
 		}
 		return isPause;

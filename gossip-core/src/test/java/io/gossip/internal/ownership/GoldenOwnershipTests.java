@@ -21,6 +21,7 @@ import io.gossip.internal.jobs.JobPause;
 import io.gossip.internal.jobs.JobPauses;
 import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.jobs.JobTerms;
+import io.gossip.internal.jobs.SavedRuns;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
@@ -86,7 +87,10 @@ class GoldenOwnershipTests {
 		Golden golden = new Golden().add("report", report.encode());
 		golden.add("pause-key", Values.PAUSE_PREFIX + JobPauses.idOf("orders", "report"))
 			.add("paused", JobPause.paused(time))
-			.add("resumed", JobPause.resumed(time));
+			.add("resumed", JobPause.resumed(time))
+			.add("run-key", Values.runKey(JobPauses.idOf("orders", "report")))
+			.add("run", SavedRuns.encode(new JobRecord("report", JobRecord.Stage.SUCCEEDED, time, 1, 1, 0, "a", time,
+					Duration.ofSeconds(2), time.plusSeconds(3600))));
 		golden.assertMatches("job-control");
 	}
 

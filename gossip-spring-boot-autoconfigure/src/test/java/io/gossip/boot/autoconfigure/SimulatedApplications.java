@@ -89,7 +89,7 @@ public final class SimulatedApplications implements AutoCloseable {
 	 * Stops the node on the test's thread. Spring would stop it in the background and
 	 * then wait until its timeout, because no virtual time passes meanwhile.
 	 */
-	private static void stopNode(ConfigurableApplicationContext context) {
+	public static void stopNode(ConfigurableApplicationContext context) {
 		context.getBean(GossipLifecycle.class).stop();
 		context.getBean(NodeShutdown.class).stop();
 	}

@@ -77,6 +77,22 @@ class JdbcValuesIT extends JdbcValuesContract {
 	}
 
 	@Test
+	void anEndpointThatAcceptsChangesWarnsOfAMissingTableFromTheStartOrCreatesIt() throws SQLException {
+		String[] arguments = { "--test.url=" + url(), "--gossip.values.store=jdbc", Notifications.EXPOSED,
+				Notifications.WRITABLE, "--unrelated" };
+		try (ConfigurableApplicationContext context = TestNode.web(Notifications.class, arguments)) {
+			awaitWarning(context, "will be unable to save a change");
+			awaitWarning(context, "schema.sql");
+			arguments[4] = "--gossip.values.jdbc.initialize-schema=true";
+			try (ConfigurableApplicationContext creating = TestNode.web(Notifications.class, arguments)) {
+				awaitNoWarning(context);
+				assertThat(TestNode.relevantWarnings(creating)).isEmpty();
+				assertThat(rows()).isZero();
+			}
+		}
+	}
+
+	@Test
 	void withoutADataSourceTheStartFails() {
 		this.runner.withPropertyValues("gossip.values.store=jdbc")
 			.run((context) -> assertThat(context).getFailure()

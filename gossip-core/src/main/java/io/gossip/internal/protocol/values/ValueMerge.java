@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param forgotten the stored keys that are not among these, because their tombstones had
  * to make room or their timestamps are implausible
  * @param news the winning entries that only the store had
- * @param values how many of the entries are not tombstones
+ * @param values how many of the entries are neither tombstones nor the last runs of jobs
  * @param isStoreBehind whether the store lacks one of the entries
  */
 public record ValueMerge(SortedMap<String, byte[]> entries, SortedSet<String> forgotten, List<byte[]> news, int values,
@@ -51,7 +51,7 @@ public record ValueMerge(SortedMap<String, byte[]> entries, SortedSet<String> fo
 			if (newKeys.contains(entry.key)) {
 				news.add(bytes);
 			}
-			values += entry.isRemoved() ? 0 : 1;
+			values += (entry.isRemoved() || entry.isRun()) ? 0 : 1;
 		}
 		return new ValueMerge(entries, forgotten, news, values,
 				entries.keySet().stream().anyMatch((key) -> !newKeys.contains(key) && !equalKeys.contains(key)));

@@ -26,6 +26,7 @@ import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.SendErrors;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.seeds.OwnAddresses;
+import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.SocketAddresses;
 import io.gossip.node.GossipNode;
@@ -62,13 +63,15 @@ final class SimulatedRuntime implements Scheduler, Transport {
 	private long tasksRun;
 
 	SimulatedRuntime(World world, Node node, NodeEffects effects, GossipConfig config, @Nullable SeedProvider seeds,
-			Function<EngineSetup, GossipEngine> engines) {
+			ValueSites sites, Function<EngineSetup, GossipEngine> engines) {
 		this.world = world;
 		this.node = node;
 		this.effects = effects;
 		this.random = world.randomStream(-1L - node.index());
-		this.runtime = new NodeRuntime(config.toBuilder().set(Settings.VALUES_STORE, ValueStorage.MEMORY).build(),
-				seeds, this, this, engines, node.counters());
+		this.runtime = new NodeRuntime(
+				sites.equals(ValueSites.NONE)
+						? config.toBuilder().set(Settings.VALUES_STORE, ValueStorage.MEMORY).build() : config,
+				seeds, sites, this, this, engines, node.counters());
 		this.gossipNode = GossipNode.of(this.runtime);
 	}
 
