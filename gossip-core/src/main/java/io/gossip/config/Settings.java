@@ -59,9 +59,9 @@ public final class Settings {
 	public static final Setting<Map<String, String>> METADATA = add(Setting.map("node.metadata"));
 
 	/**
-	 * Directory in which the node keeps the cluster values across restarts, and which
-	 * instances may share. A named node also keeps the last runs of jobs, its version
-	 * numbers and the revocation list there.
+	 * Directory in which the node keeps the cluster values and the last runs of rare jobs
+	 * across restarts, and which instances may share. A named node also keeps the last
+	 * runs of all jobs, its version numbers and the revocation list there.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
