@@ -117,13 +117,13 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the home directory is the only place in which this node saves the
-	 * cluster values.
+	 * Returns whether the node saves its values only in the home directory, or in a
+	 * container's own file system.
 	 * @hidden
 	 */
 	@Internal
-	public boolean savesValuesInHome() {
-		return this.runtime.savesValuesInHome();
+	public boolean savesValuesLocally() {
+		return this.runtime.savesValuesLocally();
 	}
 
 	/** Returns what the node reports for health checks and metrics. */

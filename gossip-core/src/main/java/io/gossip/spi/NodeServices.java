@@ -145,6 +145,11 @@ public interface NodeServices {
 	void setEventsHeld(boolean isHeld);
 
 	/**
+	 * Returns whether the application has asked for {@link GossipCluster#ownership()}.
+	 */
+	boolean isOwnershipUsed();
+
+	/**
 	 * Adds a listener like {@link Ownership#subscribe}, but without making this instance
 	 * a candidate for keys.
 	 */

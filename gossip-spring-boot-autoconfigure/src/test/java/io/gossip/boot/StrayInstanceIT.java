@@ -2,14 +2,22 @@ package io.gossip.boot;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.gossip.Address;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.NodePhase;
+import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.endpoint.GossipEndpointAutoConfiguration;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.internal.counters.Counters;
@@ -18,16 +26,20 @@ import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestKeys;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -36,9 +48,11 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** An instance that would work beside its cluster does not start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -56,7 +70,10 @@ class StrayInstanceIT {
 		return TestNode.application(source)
 			.web(WebApplicationType.NONE)
 			.properties("spring.application.name=orders", "gossip.advanced.join.attempt-timeout=2s",
-					"gossip.cache.names=" + ((source == WithCache.class) ? "prices" : ""))
+					"gossip.cache.names=" + ((source == WithCache.class) ? "prices" : ""),
+					"spring.jmx.enabled=" + (source == WithWritableValues.class),
+					"management.endpoints.jmx.exposure.include=gossipvalues",
+					"management.endpoint.gossipvalues.access=unrestricted")
 			.run(arguments);
 	}
 
@@ -132,6 +149,55 @@ class StrayInstanceIT {
 	}
 
 	@Test
+	void anEarlyStartWithAWrongKeyFailsAtOnceAndForGood() {
+		List<Throwable> caught = new ArrayList<>();
+		List<NodePhase> phases = new ArrayList<>();
+		try (ConfigurableApplicationContext seed = run(Plain.class, KEY)) {
+			assertThatException().isThrownBy(() -> TestNode.application(Plain.class)
+				.web(WebApplicationType.NONE)
+				.initializers(
+						(GenericApplicationContext context) -> context.registerBean("early", Boolean.class, () -> {
+							caught.add(Assertions.catchThrowable(context.getBean(GossipCluster.class)::view));
+							return phases.add(TestNode.node(context).phase());
+						}))
+				.run(OTHER_KEY, TestNode.seed(seed))).withRootCauseInstanceOf(GossipException.NotTrusted.class);
+			assertThat(caught.get(0)).isInstanceOf(GossipException.NotTrusted.class);
+			assertThat(phases).containsExactly(NodePhase.STOPPED);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void afterARefusalOnlyAMemberThatHasFinishedItsStartLetsAnInstanceIn(boolean isStarting) {
+		try (ConfigurableApplicationContext old = run(Plain.class, KEY);
+				ConfigurableApplicationContext sibling = run(Plain.class, OTHER_KEY)) {
+			// The sibling is listed only once the old seed has refused the instance.
+			AtomicBoolean isListed = new AtomicBoolean();
+			Address siblingAddress = TestNode.cluster(sibling).localMember().address();
+			try (GossipNode starting = GossipNode.builder()
+				.config(TestNode.node(sibling).config())
+				.seedProvider(() -> List.of(isListed.get() ? siblingAddress.toString()
+						: TestNode.cluster(old).localMember().address().toString()))
+				.build()) {
+				TestNode.node(sibling)
+					.services()
+					.putLibraryMetadata(ServiceMetadata.NOT_READY, isStarting ? "starting" : null);
+				starting.start();
+				assertThatExceptionOfType(GossipException.NotTrusted.class)
+					.isThrownBy(() -> starting.awaitJoined(Eventually.LIMIT));
+				isListed.set(true);
+				TestNode.await("the join", () -> starting.phase() == NodePhase.JOINED);
+				starting.cluster().values().put("after", "the join");
+				assertThat(Assertions.catchThrowable(() -> starting.awaitJoined(Duration.ZERO)) != null)
+					.isEqualTo(isStarting);
+				TestNode.node(sibling).services().putLibraryMetadata(ServiceMetadata.NOT_READY, null);
+				TestNode.await("the admission",
+						() -> Assertions.catchThrowable(() -> starting.awaitJoined(Duration.ZERO)) == null);
+			}
+		}
+	}
+
+	@Test
 	void anOptionalSeedCanRefuseAnInstanceToo() {
 		String optional;
 		try (ConfigurableApplicationContext seed = run(Plain.class, KEY)) {
@@ -198,22 +264,67 @@ class StrayInstanceIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { KEY, "--gossip.enabled=false", "--gossip.ownership.enabled=false" })
-	void aDeployedInstanceWithAJobStartsIfItIsSetUpForThat(String argument) {
-		try (ConfigurableApplicationContext instance = run(WithJob.class, DEPLOYED, argument)) {
+	@CsvSource({ "WithJob, scheduled jobs", "WithLateJob, scheduled jobs", "WithCache, shared caches",
+			"WithOwnership, own all keys", "WithWritableValues, accepts changes" })
+	void aKeyDoesNotLetADeployedInstanceStartAloneThatNeedsItsCluster(String source, String reason,
+			CapturedOutput output) throws ClassNotFoundException {
+		Class<?> type = Class.forName(getClass().getName() + "$" + source);
+		assertThatException().isThrownBy(() -> run(type, DEPLOYED, KEY, "--gossip.seeds=${UNSET_SEEDS:localhost:1}",
+				TestNode.SHORT_JOIN_ATTEMPTS));
+		assertThat(output)
+			.contains("APPLICATION FAILED TO START", reason, "names itself", "gossip.ownership.enabled=false")
+			.doesNotContain("the same gossip.security.key");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { WithJob.class, WithCache.class, WithOwnership.class, WithWritableValues.class })
+	void aDeployedSoleSeedStartsIfItsSeedsCouldLeadToOthers(Class<?> source) throws IOException {
+		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "127.0.0.1:1");
+		try (ConfigurableApplicationContext instance = run(source, DEPLOYED, KEY, "--gossip.seeds=file:" + seeds)) {
+			assertThat(instance.isRunning()).isTrue();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "WithJob, gossip.enabled", "WithJob, gossip.ownership.enabled",
+			"WithOwnership, gossip.ownership.enabled", "WithWritableValues, gossip.enabled" })
+	void aDeployedInstanceStartsAloneIfItIsSetUpForThat(String source, String property) throws ClassNotFoundException {
+		try (ConfigurableApplicationContext instance = run(Class.forName(getClass().getName() + "$" + source), DEPLOYED,
+				KEY, "--" + property + "=false")) {
 			assertThat(instance.isRunning()).isTrue();
 		}
 	}
 
 	@Test
-	void aDeployedInstanceWithoutJobsOrSharedCachesStarts() {
-		try (ConfigurableApplicationContext instance = run(Plain.class, DEPLOYED)) {
+	void seedsFromAProviderWithoutAKeyAreToldHowToRunOnALaptop() {
+		assertThatException().isThrownBy(() -> GossipNode.builder().seedProvider(List::of).start())
+			.withMessageContaining("gossip.enabled=false");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { KEY, "--no-key" })
+	void aDeployedInstanceWithNoneOfTheseFeaturesStarts(String key) {
+		try (ConfigurableApplicationContext instance = run(Plain.class, DEPLOYED, key)) {
 			assertThat(instance.isRunning()).isTrue();
 		}
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	static class Plain {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class WithOwnership {
+
+		WithOwnership(Ownership ownership) {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipEndpointAutoConfiguration.class)
+	static class WithWritableValues {
 
 	}
 

@@ -267,9 +267,9 @@ public final class NodeRuntime {
 		}
 	}
 
-	/** Returns whether the home directory is the only place for the values. */
-	public boolean savesValuesInHome() {
-		return this.components.valueSites().usesHome(this.config);
+	/** See {@link ValueSites#isLocal}. */
+	public boolean savesValuesLocally() {
+		return this.components.valueSites().isLocal(this.config);
 	}
 
 	public void announcePause(Duration pause) {

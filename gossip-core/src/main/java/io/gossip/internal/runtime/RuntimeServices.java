@@ -149,6 +149,11 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public boolean isOwnershipUsed() {
+		return this.node.ownership().keys().isUsed();
+	}
+
+	@Override
 	public Subscription subscribeToOwners(Consumer<? super OwnerChanged> listener) {
 		return this.node.ownership().keys().subscribe(listener);
 	}

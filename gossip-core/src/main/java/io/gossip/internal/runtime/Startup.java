@@ -80,6 +80,11 @@ final class Startup implements RunListener {
 	/** Why a seed has not trusted this node during the current attempt. */
 	private @Nullable String mismatch;
 
+	/**
+	 * The latest {@link #mismatch} of any attempt, until a member has let the node in.
+	 */
+	private @Nullable String refusal;
+
 	Startup(NodeComponents node, Transport.Endpoint endpoint, EngineDriver driver, PublishedState state, NodeLog log,
 			JoinMonitor monitor, MetadataPublisher metadata, Consumer<NodeEvent> events,
 			CompletableFuture<Void> joined) {
@@ -223,6 +228,7 @@ final class Startup implements RunListener {
 		}
 		else if (finding instanceof Finding.Rejected rejected && isMismatch(rejected)) {
 			this.mismatch = rejected.problem();
+			this.refusal = this.mismatch;
 		}
 		else if (finding instanceof Finding.Refuted) {
 			// A firewall or a route may have changed since the check at the join.
@@ -322,18 +328,33 @@ final class Startup implements RunListener {
 	 * the node is a member that misses no seed.
 	 */
 	private void reviewRejection() {
-		if (this.state.phase() == NodePhase.JOINED && !isIsolated()) {
+		if (this.state.phase() == NodePhase.JOINED && !isIsolated() && (this.refusal == null || isAdmitted())) {
+			this.refusal = null;
 			this.joined.obtrudeValue(null);
 		}
+	}
+
+	/**
+	 * A member that is still starting proves nothing, because it may have been refused
+	 * too.
+	 */
+	private boolean isAdmitted() {
+		return this.state.view()
+			.members()
+			.stream()
+			.anyMatch((member) -> !member.id().equals(this.state.self().id())
+					&& !"starting".equals(member.metadata().get(ServiceMetadata.NOT_READY)));
 	}
 
 	@Override
 	public void onView(ClusterView previous, ClusterView view) {
 		if (previous.size() <= 1 && view.size() > 1) {
 			endIsolation();
-			reviewRejection();
 			this.driver.input(GossipEngine::catchUp);
 			this.driver.input(GossipEngine::checkAddress);
+		}
+		if (view.size() > 1 && (previous.size() <= 1 || this.joined.isCompletedExceptionally())) {
+			reviewRejection();
 		}
 	}
 
@@ -365,8 +386,8 @@ final class Startup implements RunListener {
 			this.driver.input(GossipEngine::checkAddress);
 		}
 		// A node founds a cluster even if an optional seed has refused it.
-		if (this.mismatch != null && this.state.view().size() <= 1) {
-			this.joined.completeExceptionally(new GossipException.NotTrusted(this.mismatch));
+		if (this.refusal != null && !isAdmitted()) {
+			this.joined.completeExceptionally(new GossipException.NotTrusted(this.refusal));
 		}
 		else {
 			this.joined.complete(null);

@@ -103,7 +103,7 @@ public final class SavedValues {
 		this.scheduler = scheduler;
 		this.warnings = warnings;
 		this.counters = counters;
-		this.isLasting = sites.isHomeLasting() || !sites.usesHome(config);
+		this.isLasting = sites.isHomeLasting() || !sites.isLocal(config);
 		Policy policy = new Policy();
 		sites.open(config, warnings)
 			.forEach((kind, store) -> this.savers

@@ -1,5 +1,7 @@
 package io.gossip.internal.state;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -31,9 +33,27 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 
 	public static final ValueSites NONE = new ValueSites(null, null, null, "", true);
 
-	/** Returns whether the home directory is the only place for a node's values. */
-	public boolean usesHome(GossipConfig config) {
-		return config.get(Settings.VALUES_STORE) == ValueStorage.FILE && this.stateDirectory == null;
+	/**
+	 * Returns whether a node saves its values only in a place that a container would take
+	 * with it: the home, or a state directory in an overlay file system. Comparing with
+	 * the file system of the root would also find that of a virtual machine.
+	 */
+	public boolean isLocal(GossipConfig config) {
+		return config.get(Settings.VALUES_STORE) == ValueStorage.FILE
+				&& (this.stateDirectory == null || isInOverlay(this.stateDirectory.toAbsolutePath()));
+	}
+
+	private static boolean isInOverlay(Path path) {
+		Path parent = path.getParent();
+		if (parent != null && !Files.exists(path)) {
+			return isInOverlay(parent);
+		}
+		try {
+			return Files.getFileStore(path).type().equals("overlay");
+		}
+		catch (IOException ex) {
+			return false;
+		}
 	}
 
 	Map<StoreKind, ValueStore> open(GossipConfig config, Warnings warnings) {

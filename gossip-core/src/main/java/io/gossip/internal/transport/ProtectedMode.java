@@ -33,22 +33,23 @@ public final class ProtectedMode {
 			return;
 		}
 		if (seeds == null) {
-			throw keyNeeded("the seeds come from a SeedProvider, a bean or the database, which may name other hosts");
+			throw keyNeeded("the seeds come from a SeedProvider, a bean or the database, which may name other hosts",
+					". On a developer's machine, gossip.enabled=false runs a Spring application on its own");
 		}
 		for (String seed : seeds) {
 			if (!isLoopbackSeed(seed)) {
-				throw keyNeeded("the seed '" + seed + "'" + NOT_LOOPBACK);
+				throw keyNeeded("the seed '" + seed + "'" + NOT_LOOPBACK, "");
 			}
 		}
 		for (Setting<String> setting : List.of(Settings.BIND_ADDRESS, Settings.ADVERTISE_ADDRESS)) {
 			String address = config.find(setting).orElse(null);
 			if (address != null && !isLoopback(address.strip())) {
-				throw keyNeeded("gossip." + setting + " '" + address + "'" + NOT_LOOPBACK);
+				throw keyNeeded("gossip." + setting + " '" + address + "'" + NOT_LOOPBACK, "");
 			}
 		}
 		InetAddress bound = HostAddresses.toBind(config);
 		if (!bound.isLoopbackAddress()) {
-			throw keyNeeded("this host resolves localhost to " + bound.getHostAddress());
+			throw keyNeeded("this host resolves localhost to " + bound.getHostAddress(), "");
 		}
 	}
 
@@ -64,12 +65,12 @@ public final class ProtectedMode {
 	}
 
 	/** No other message may name the setting that turns the protected mode off. */
-	private static InvalidSettingException keyNeeded(String reason) {
+	private static InvalidSettingException keyNeeded(String reason, String alternative) {
 		return new InvalidSettingException(Settings.KEY.name(), "not set", "must be set, because " + reason
 				+ ". Without a key or certificates, a node stays on the loopback interface, since anyone who reaches"
 				+ " its port could join the cluster. Generate a key with 'openssl rand -base64 32', and give it to all"
 				+ " members as gossip.security.key. If you trust everyone on your network, you can set gossip."
-				+ Settings.ALLOW_UNENCRYPTED + "=true instead");
+				+ Settings.ALLOW_UNENCRYPTED + "=true instead" + alternative);
 	}
 
 }

@@ -87,7 +87,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		this.contributors = contributors;
 		this.workTimeout = workTimeout;
 		this.context = context;
-		this.check = new StrayInstanceCheck(node, properties, context.getEnvironment());
+		this.check = new StrayInstanceCheck(node, starter, properties, context.getEnvironment());
 		context.addApplicationListener(this.check);
 	}
 

@@ -8,6 +8,7 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -24,6 +25,8 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 
 	private final GossipNode node;
 
+	private final NodeStarter starter;
+
 	private final SeedsProperty seeds;
 
 	private final Environment environment;
@@ -32,25 +35,43 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 
 	private volatile boolean isRefusalTolerated;
 
-	StrayInstanceCheck(GossipNode node, GossipProperties properties, Environment environment) {
+	StrayInstanceCheck(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
 		this.node = node;
+		this.starter = starter;
 		this.seeds = new SeedsProperty(properties.seeds(), environment);
 		this.environment = environment;
 	}
 
 	/** Throws if this is a replica that cannot find the others, but depends on them. */
 	void checkReachable() {
-		if (this.node.config().isProtectedMode() && this.node.lacksRemoteSeeds() && needsItsCluster()
-				&& Deployment.isCertain(this.environment)) {
+		String harm = this.node.lacksRemoteSeeds() ? findHarmOfBeingAlone() : null;
+		if (harm != null && Deployment.isCertain(this.environment)) {
 			this.node.halt();
 			throw new MissingRequirementException(
-					"This instance is deployed and has " + (hasJobs() ? "scheduled jobs" : "shared caches")
-							+ ", but cannot find other replicas, because it has no key and no seeds beyond localhost."
-							+ " Every replica would run all jobs and miss the others' cache evictions.",
-					"Set gossip.seeds to a DNS name or hosts that lead to the replicas, and give them all the same"
-							+ " gossip.security.key. If this really is the only instance, even during an update, set"
-							+ " gossip.enabled=false. If it is not deployed, set spring.main.cloud-platform=none.");
+					"This instance is deployed, but cannot find other replicas, because gossip.seeds names no host"
+							+ " beyond localhost. " + harm,
+					"Set gossip.seeds to a DNS name or hosts that lead to the replicas"
+							+ (this.node.config().isProtectedMode() ? ", and give them all the same gossip.security.key"
+									: "")
+							+ ". The only seed names itself. If this really is the only instance, even during an"
+							+ " update, set gossip.enabled=false. A one-off task, such as a migration, also needs"
+							+ " gossip.ownership.enabled=false, or it runs the jobs of production. If this instance is"
+							+ " not deployed, set spring.main.cloud-platform=none.");
 		}
+	}
+
+	private @Nullable String findHarmOfBeingAlone() {
+		if (hasJobs()) {
+			return "It has scheduled jobs, and every replica would run all of them.";
+		}
+		if (hasSharedCaches()) {
+			return "It has shared caches, and every replica would miss the others' evictions.";
+		}
+		if (this.node.config().get(Settings.OWNERSHIP_ENABLED) && this.node.services().isOwnershipUsed()) {
+			return "It uses Ownership, and every replica would own all keys.";
+		}
+		return this.starter.acceptsValueChanges()
+				? "Its endpoint gossipvalues accepts changes, which would miss the other replicas." : null;
 	}
 
 	/**
@@ -99,7 +120,11 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	}
 
 	private boolean needsItsCluster() {
-		return hasJobs() || this.node.services().libraryMetadata().containsKey(ServiceMetadata.CACHES);
+		return hasJobs() || hasSharedCaches();
+	}
+
+	private boolean hasSharedCaches() {
+		return this.node.services().libraryMetadata().containsKey(ServiceMetadata.CACHES);
 	}
 
 	private boolean hasJobs() {

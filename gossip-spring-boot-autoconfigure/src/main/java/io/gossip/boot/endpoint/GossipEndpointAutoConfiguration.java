@@ -7,6 +7,7 @@ import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.boot.cache.SharedCaches;
 import io.gossip.boot.discovery.CallTargets;
 import io.gossip.boot.values.ClusterTypedValues;
@@ -78,10 +79,10 @@ public final class GossipEndpointAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnAvailableEndpoint(ClusterValuesEndpoint.class)
-	LastingValuesCheck gossipLastingValuesCheck(GossipNode node, ObjectProvider<EndpointAccessResolver> access,
-			Environment environment) {
-		return new LastingValuesCheck(node, access.getIfUnique(() -> new PropertiesEndpointAccessResolver(environment)),
-				environment);
+	LastingValuesCheck gossipLastingValuesCheck(GossipNode node, NodeStarter starter,
+			ObjectProvider<EndpointAccessResolver> access, Environment environment) {
+		return new LastingValuesCheck(node, starter,
+				access.getIfUnique(() -> new PropertiesEndpointAccessResolver(environment)), environment);
 	}
 
 	@Bean

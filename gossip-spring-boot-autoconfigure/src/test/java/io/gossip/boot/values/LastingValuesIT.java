@@ -1,14 +1,21 @@
 package io.gossip.boot.values;
 
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 import io.gossip.ClusterValues;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.InvalidSettingException;
+import io.gossip.testing.ChildProcess;
 import io.gossip.testing.TemporaryHome;
+import io.gossip.testing.TestKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /** Where an application saves its values, and what it does if they would not last. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -63,11 +71,35 @@ class LastingValuesIT {
 	@ValueSource(strings = { "--gossip.values.store=memory " + DEPLOYED, FILE + " --spring.main.cloud-platform=none",
 			FILE + " --gossip.node.state-directory=${user.home}/state " + DEPLOYED,
 			FILE + " --gossip.node.state-directory=${user.home}/state --gossip.enabled=false " + DEPLOYED })
-	void eachOfTheChoicesLetsItStartAndConfirmAChange(String choice) {
-		String[] arguments = (choice + " " + Notifications.EXPOSED + " " + Notifications.WRITABLE).split(" ");
+	void eachOfTheChoicesLetsItStartAndConfirmAChange(String choice) throws IOException {
+		// In a container, the build's own directory may not last.
+		assumeFalse(choice.contains("state-directory")
+				&& Files.getFileStore(TemporaryHome.path()).type().equals("overlay"));
+		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "optional:127.0.0.1:1");
+		String[] arguments = ("--gossip.seeds=file:${user.home}/" + seeds.getFileName() + " --gossip.security.key="
+				+ TestKeys.KEY + " " + choice + " " + Notifications.EXPOSED + " " + Notifications.WRITABLE)
+			.split(" ");
 		try (ConfigurableApplicationContext context = TestNode.web(Notifications.class, arguments)) {
 			TestNode.await("the confirmation", () -> switchOff(context).statusCode() == 204);
 			assertThat(TestNode.relevantWarnings(context)).noneMatch((warning) -> warning.contains("cluster values"));
+		}
+	}
+
+	@Tag("system")
+	@Test
+	void aStateDirectoryInTheContainersOwnFileSystemIsRefusedLikeTheHome(@TempDir Path folder) {
+		String mount = "mount -t tmpfs tmpfs \"$0\"; cd \"$0\"; mkdir l u w root; mount -t overlay overlay -o"
+				+ " lowerdir=l,upperdir=u,workdir=w root; exec \"$@\"";
+		try (ChildProcess process = ChildProcess
+			.java(Notifications.class.getName(), Notifications.EXPOSED, Notifications.WRITABLE, DEPLOYED,
+					"--spring.main.web-application-type=none", "--spring.jmx.enabled=true",
+					"--management.endpoints.jmx.exposure.include=gossipvalues",
+					"--gossip.node.state-directory=" + folder.resolve("root/var/gossip"))
+			.through("unshare", "--mount", "sh", "-ec", mount, folder.toString())
+			.start()) {
+			assertThat(process.awaitExit()).isOne();
+			assertThat(process.output()).contains("APPLICATION FAILED TO START", "in the container's own file system",
+					"persistent volume");
 		}
 	}
 
