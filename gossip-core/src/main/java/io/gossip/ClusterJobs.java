@@ -109,9 +109,8 @@ public interface ClusterJobs {
 	 * repeat a run that has failed or was skipped. Requests for different times each get
 	 * a run, in the order of their arrival.
 	 * @param time a time from 1970 until now, or null for that at which the run begins
-	 * @throws IllegalArgumentException if the time is outside that range
-	 * @throws IllegalStateException if a time is given, and an instance of a version that
-	 * cannot honor it declares the job
+	 * @throws IllegalArgumentException if the time is outside that range, or is none of
+	 * the times of an annotated cron expression
 	 * @throws GossipException.LimitReached if 100 requests for the job are already
 	 * waiting
 	 */
@@ -130,8 +129,7 @@ public interface ClusterJobs {
 	 * saved like the {@link ClusterValues}.
 	 * @param name a job that this instance declares
 	 * @throws IllegalArgumentException if this instance does not declare the job
-	 * @throws IllegalStateException if the node has not joined or has left, or an
-	 * instance of a version that cannot honor a pause declares the job
+	 * @throws IllegalStateException if the node has not joined or has left
 	 * @throws GossipException if the owner has not confirmed the pause, which then takes
 	 * effect when it arrives
 	 */

@@ -122,6 +122,9 @@ public enum GossipMeters implements MeterDocumentation {
 	JOB_RUNNING("gossip.jobs.running", Meter.Type.GAUGE, "seconds",
 			"How long the current run of a scheduled job has lasted on any instance, or 0", Tags.SERVICE, Tags.NAME),
 
+	JOB_PAUSED("gossip.jobs.paused", Meter.Type.GAUGE, "seconds",
+			"How long a scheduled job has been paused, which is at least a second, or 0", Tags.SERVICE, Tags.NAME),
+
 	ZONES_UNREACHABLE("gossip.zones.unreachable", Meter.Type.GAUGE, null, "Zones in which no member answers"),
 
 	/** Sentinels are members whose view hash this node watches. */

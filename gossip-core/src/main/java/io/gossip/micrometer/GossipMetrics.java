@@ -249,13 +249,23 @@ public final class GossipMetrics implements MeterBinder {
 					counter(registry, GossipMeters.JOB_FAILURES, own, (self) -> counts.failures().get()),
 					gauge(registry, GossipMeters.JOB_OVERDUE, own, (node) -> seconds(node, name, JobStatus::overdue)),
 					gauge(registry, GossipMeters.JOB_RUNNING, own,
-							(node) -> seconds(node, name, JobStatus::runningFor)))
+							(node) -> seconds(node, name, JobStatus::runningFor)),
+					gauge(registry, GossipMeters.JOB_PAUSED, own, (node) -> pausedSeconds(node, name)))
 				.forEach((meter) -> meters.removals.add(() -> registry.remove(meter)));
 		}
 	}
 
 	private static double seconds(GossipNode node, String job, Function<JobStatus, @Nullable Duration> figure) {
 		return node.diagnostics().job(job).map(figure).orElse(Duration.ZERO).toMillis() / 1000.0;
+	}
+
+	/** It is positive even if the clock of the pausing instance is ahead. */
+	private static double pausedSeconds(GossipNode node, String job) {
+		return node.diagnostics()
+			.job(job)
+			.map(JobStatus::pause)
+			.map((pause) -> Math.max(1, Duration.between(pause.since(), node.services().now()).toSeconds()))
+			.orElse(0L);
 	}
 
 	private static double eligibleInstances(GossipNode node) {

@@ -110,7 +110,7 @@ public interface NodeServices {
 
 	/**
 	 * Like {@link ClusterJobs#schedule}, for a job whose status shows its cron
-	 * expression.
+	 * expression, and which can be requested only for the times of that, if it has any.
 	 * @param cron the expression and its time zone in words
 	 * @param timeout see {@link ClusterJobs#withTimeout}, or null for none
 	 */

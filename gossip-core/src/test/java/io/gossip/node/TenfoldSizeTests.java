@@ -69,7 +69,7 @@ class TenfoldSizeTests {
 			.extracting((meter) -> meter.getId().getTag("name"))
 			.contains("job--1", "job-1999");
 		assertThat(this.registry.getMeters()).filteredOn((meter) -> meter.getId().getName().startsWith("gossip.jobs"))
-			.hasSize(505);
+			.hasSize(606);
 	}
 
 	@Test

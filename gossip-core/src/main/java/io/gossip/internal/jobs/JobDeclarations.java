@@ -105,6 +105,16 @@ public final class JobDeclarations {
 		return job;
 	}
 
+	/** Returns a request for a declared job, unless its time is none of that job's. */
+	JobRequest request(String name, @Nullable Instant time) {
+		Declaration job = require(name);
+		JobRequest request = new JobRequest(name, time);
+		if (time != null && !time.isBefore(Instant.EPOCH) && !time.isAfter(this.scheduler.now())) {
+			job.timetable.checkRequested(request, time);
+		}
+		return request;
+	}
+
 	/** Returns the names of the jobs whose initial delay has not passed. */
 	public Stream<String> delayed(long nowNanos, long joinedNanos) {
 		return declarations().stream().filter((job) -> {

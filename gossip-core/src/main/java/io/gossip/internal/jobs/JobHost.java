@@ -51,7 +51,9 @@ public interface JobHost {
 		/** Returns whether a shutdown has given up waiting for the run. */
 		boolean isInterrupted();
 
-		/** Interrupts the code that is being {@link #run}, and returns where it was. */
+		/**
+		 * Returns where the code that is being {@link #run} is, and soon interrupts it.
+		 */
 		StackTraceElement[] timeOut();
 
 		void end();

@@ -20,7 +20,6 @@ import io.gossip.ClusterValue;
 import io.gossip.Member;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.config.ValueStorage;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
@@ -45,12 +44,7 @@ public final class JobPauses {
 	/** How much longer the owner has. Together they cover the takeover after a crash. */
 	private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(9);
 
-	private static final String IN_MEMORY = "The pause ends when all members have stopped, because"
-			+ " gossip.values.store is memory.";
-
 	private final String service;
-
-	private final boolean isInMemory;
 
 	private final Scheduler scheduler;
 
@@ -68,7 +62,6 @@ public final class JobPauses {
 	public JobPauses(GossipConfig config, Scheduler scheduler, NodeCalls calls, JobOwners owners, JobDeclarations jobs,
 			Store store) {
 		this.service = Objects.requireNonNull(Names.normalizeService(config.find(Settings.SERVICE).orElse("")));
-		this.isInMemory = config.get(Settings.VALUES_STORE) == ValueStorage.MEMORY;
 		this.scheduler = scheduler;
 		this.calls = calls;
 		this.owners = owners;
@@ -145,13 +138,10 @@ public final class JobPauses {
 		// Even without a change this is a write, which beats one that has yet to arrive.
 		String value = isPaused ? JobPause.paused((active != null) ? active.since() : now)
 				: JobPause.resumed((active != null) ? now : before.skippedUntil());
-		String unsaved = this.store.writer.write(idOf(this.service, name), value,
-				(isPaused && active != null && active.user() != null) ? active.user() : user);
+		String unsaved = this.store.writer.write(idOf(this.service, name), value, user);
 		Change change = new Change(name, of(name).changed(), isPaused);
 		String unconfirmed = this.calls.<Optional<String>>call((result) -> awaitOwner(change, result)).orElse(null);
-		String problem = Stream.of(unconfirmed, (isPaused && this.isInMemory) ? IN_MEMORY : unsaved)
-			.filter(Objects::nonNull)
-			.collect(Collectors.joining(" "));
+		String problem = Stream.of(unconfirmed, unsaved).filter(Objects::nonNull).collect(Collectors.joining(" "));
 		Instant skipped = (active != null && !isPaused && last != null)
 				? this.jobs.latestSkipped(last, active.since(), now) : null;
 		return new Result(unconfirmed == null, problem.isEmpty() ? null : problem, skipped);

@@ -138,6 +138,9 @@ final class JobRuns {
 		/** The record that the timeout has written, or null. */
 		private @Nullable JobRecord timedOut;
 
+		/** Whether the job has returned normally after its timeout. */
+		private volatile boolean hasCompletedLate;
+
 		private Run(Declaration job, JobRecord running, JobHost.Permit permit) {
 			this.job = job;
 			this.running = running;
@@ -173,8 +176,20 @@ final class JobRuns {
 			boolean isFinished = isInTime && !this.permit.isInterrupted();
 			JobRecord ended = (failure != null) ? end(this.running, JobRecord.Stage.FAILED).failedBy(classOf(failure),
 					/* isGoingOn= */ false) : end(this.running, JobRecord.Stage.SUCCEEDED);
+			this.hasCompletedLate = !isInTime && failure == null;
 			JobRuns.this.scheduler.execute(() -> finish(isFinished ? ended : null));
-			if (failure != null && isFinished) {
+			if (this.hasCompletedLate) {
+				LOGGER.warn(
+						"The run of {} for {} has completed after {} ms, although it counts as failed by its timeout."
+								+ " Check what it has done before you repeat it",
+						this.job, this.running.givenTime(), ended.duration().toMillis());
+			}
+			else if (!isInTime) {
+				LOGGER.warn(
+						"The run of {} for {}, which had exceeded its timeout, has ended with an exception after {} ms",
+						this.job, this.running.givenTime(), ended.duration().toMillis(), failure);
+			}
+			else if (failure != null && isFinished) {
 				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", this.job,
 						this.running.givenTime(), failure);
 			}
@@ -208,11 +223,12 @@ final class JobRuns {
 					/* isGoingOn= */ true);
 			write(this.timedOut);
 			JobRuns.this.counters.countJobFailure(this.job.name());
-			this.timer = JobRuns.this.scheduler.schedule(INTERRUPT_TIMEOUT.toNanos(), () -> JobRuns.this.warnings.raise(
-					Warning.JOB_IGNORES_TIMEOUT, this.job.name(),
-					"The run of " + this.job + " goes on after its " + limit
-							+ ", so the next one waits. It has ignored the interrupt, as a read from a socket does."
-							+ " Restart this instance, and give the call in the logged stack a timeout of its own."));
+			this.timer = JobRuns.this.scheduler.schedule(INTERRUPT_TIMEOUT.toNanos(), () -> JobRuns.this.warnings
+				.raise(Warning.JOB_IGNORES_TIMEOUT, this.job.name(), "The run of " + this.job + " goes on after its "
+						+ limit
+						+ ", so the next one waits. It has ignored the interrupt, as a platform thread that reads from"
+						+ " a socket does. Restart this instance, and give the call in the logged stack a timeout of"
+						+ " its own."));
 		}
 
 		/**
@@ -225,7 +241,9 @@ final class JobRuns {
 				pending.close();
 			}
 			if (this.timedOut != null) {
-				write(end(this.timedOut, JobRecord.Stage.FAILED).failedBy(this.timedOut.details().failure(),
+				String failure = this.timedOut.details().failure()
+						+ (this.hasCompletedLate ? ", but completed after all" : "");
+				write(end(this.timedOut, JobRecord.Stage.FAILED).failedBy(failure,
 						/* isGoingOn= */ false));
 				JobRuns.this.warnings.clear(Warning.JOB_IGNORES_TIMEOUT, this.job.name());
 			}

@@ -59,7 +59,7 @@ public final class NodeJobs implements ClusterJobs {
 	/** See {@link NodeServices#scheduleCron}. */
 	public Subscription scheduleCron(String name, String cron, Function<Instant, @Nullable Instant> nextTime,
 			Consumer<Instant> job) {
-		return declare(name, Duration.ZERO, Timetable.of(cron, nextTime), blocking(job));
+		return declare(name, Duration.ZERO, Timetable.ofCron(cron, nextTime), blocking(job));
 	}
 
 	@Override
@@ -128,7 +128,7 @@ public final class NodeJobs implements ClusterJobs {
 	}
 
 	private NodeCalls.Call<Receipt> request(String name, @Nullable Instant time) {
-		JobRequest request = new JobRequest(this.declarations.require(name).name(), time);
+		JobRequest request = this.declarations.request(name, time);
 		return (accepted) -> this.requests.send(request, accepted);
 	}
 

@@ -24,12 +24,11 @@ public abstract class Timetable {
 	private static final int MAX_ATTEMPTS = 16;
 
 	public static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
-		return of("calendar in code", nextTime);
+		return new Calendar(nextTime);
 	}
 
-	/** Returns a calendar that has a description, such as its cron expression. */
-	static Timetable of(String description, Function<Instant, @Nullable Instant> nextTime) {
-		return new Calendar(description, nextTime);
+	static Timetable ofCron(String description, Function<Instant, @Nullable Instant> nextTime) {
+		return new Cron(description, nextTime);
 	}
 
 	public static Timetable ofRate(Duration rate) {
@@ -60,6 +59,10 @@ public abstract class Timetable {
 
 	/** Returns the schedule in words. Any thread may call it. */
 	abstract String describe();
+
+	/** Throws an {@link IllegalArgumentException} if a past time is probably mistyped. */
+	void checkRequested(JobRequest request, Instant time) {
+	}
 
 	/** Returns whether the next few times are at least so far apart. */
 	boolean isSpacedBy(Duration gap, Instant now) {
@@ -168,14 +171,11 @@ public abstract class Timetable {
 		return run.withNext(nextAfter(run));
 	}
 
-	private static final class Calendar extends Timetable {
-
-		private final String description;
+	private static class Calendar extends Timetable {
 
 		private final Function<Instant, @Nullable Instant> nextTime;
 
-		private Calendar(String description, Function<Instant, @Nullable Instant> nextTime) {
-			this.description = description;
+		private Calendar(Function<Instant, @Nullable Instant> nextTime) {
 			this.nextTime = nextTime;
 		}
 
@@ -196,7 +196,7 @@ public abstract class Timetable {
 
 		@Override
 		String describe() {
-			return this.description;
+			return "calendar in code";
 		}
 
 		/**
@@ -226,6 +226,35 @@ public abstract class Timetable {
 		@Override
 		boolean beginsAtOnce() {
 			return false;
+		}
+
+	}
+
+	/** Unlike a calendar in code, it knows all its past times. */
+	private static final class Cron extends Calendar {
+
+		private final String description;
+
+		private Cron(String description, Function<Instant, @Nullable Instant> nextTime) {
+			super(nextTime);
+			this.description = description;
+		}
+
+		@Override
+		String describe() {
+			return this.description;
+		}
+
+		/** An expression without any time is for a job that runs only on request. */
+		@Override
+		void checkRequested(JobRequest request, Instant time) {
+			Instant first = next(Instant.EPOCH.minusSeconds(1));
+			Instant earlier = (first != null && !first.isAfter(time)) ? latest(first, time) : null;
+			if (first != null && !time.equals(earlier)) {
+				throw new IllegalArgumentException("Cannot run " + request + ", because that is not a time of its "
+						+ this.description + ((earlier != null) ? ". The nearest earlier one is " + earlier : "")
+						+ ". Name a scheduled time, or none for an extra run");
+			}
 		}
 
 	}

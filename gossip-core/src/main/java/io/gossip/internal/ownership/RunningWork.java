@@ -176,9 +176,7 @@ public final class RunningWork {
 	synchronized void interrupt() {
 		for (Item item : this.items) {
 			item.isInterrupted = true;
-			if (item.thread != null) {
-				this.scheduler.interrupt(item.thread);
-			}
+			item.interruptSoon();
 		}
 	}
 
@@ -219,11 +217,14 @@ public final class RunningWork {
 		/** The assignment under which the work began. */
 		final Assignment begunUnder;
 
-		private @Nullable Thread thread;
+		/** Keeps an interrupt from outlasting the run. The node thread never takes it. */
+		private final Object interrupting = new Object();
 
-		private boolean hasBegun;
+		private volatile @Nullable Thread thread;
 
-		private boolean hasTimedOut;
+		private volatile boolean hasBegun;
+
+		private volatile boolean hasTimedOut;
 
 		private volatile boolean isInterrupted;
 
@@ -245,7 +246,7 @@ public final class RunningWork {
 		}
 
 		private void setThread(@Nullable Thread current) {
-			synchronized (RunningWork.this) {
+			synchronized (this.interrupting) {
 				this.thread = current;
 				this.hasBegun = true;
 				if (this.hasTimedOut) {
@@ -257,15 +258,23 @@ public final class RunningWork {
 
 		@Override
 		public StackTraceElement[] timeOut() {
-			synchronized (RunningWork.this) {
-				if (this.thread == null) {
-					return new StackTraceElement[0];
+			Thread current = this.thread;
+			StackTraceElement[] stack = (current != null) ? current.getStackTrace() : new StackTraceElement[0];
+			this.hasTimedOut = true;
+			interruptSoon();
+			return stack;
+		}
+
+		/** An interrupt blocks while it closes a channel, which may wait for the disk. */
+		private void interruptSoon() {
+			RunningWork.this.scheduler.executeInBackground(() -> {
+				synchronized (this.interrupting) {
+					Thread current = this.thread;
+					if (current != null) {
+						RunningWork.this.scheduler.interrupt(current);
+					}
 				}
-				StackTraceElement[] stack = this.thread.getStackTrace();
-				this.hasTimedOut = true;
-				RunningWork.this.scheduler.interrupt(this.thread);
-				return stack;
-			}
+			});
 		}
 
 		@Override

@@ -1,6 +1,7 @@
 package io.gossip.internal.jobs;
 
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import io.gossip.internal.ownership.Fleet;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.testing.CapturedLog;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -158,6 +160,46 @@ class JobControlTests {
 		assertThat(this.times).hasSize(1);
 		assertThat(statuses()).extracting((job) -> job.lastRun().failure(), JobStatus::runningFor, JobStatus::schedule)
 			.containsOnly(tuple("timeout of 30s", null, "fixed rate 1h, timeout 30s"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theLogAndTheFailureSayHowARunHasEndedAfterItsTimeout(boolean isCompleted) {
+		this.isHeld = true;
+		start(2, EVERY_MINUTE, Duration.ofSeconds(10));
+		this.fleet.runUntil(minute(1.5));
+		try (CapturedLog log = new CapturedLog()) {
+			if (!isCompleted) {
+				this.held.get(0).completeExceptionally(new IllegalStateException("the late cause"));
+			}
+			release();
+			this.fleet.run(1);
+			assertThat(log.text()).contains(isCompleted ? "has completed after 29" : "the late cause");
+		}
+		assertThat(statuses()).extracting((job) -> job.lastRun().failure())
+			.containsOnly("timeout of 10s" + (isCompleted ? ", but completed after all" : ""));
+		assertThat(failuresAt(owner())).isOne();
+	}
+
+	@Test
+	void aSecondPauseKeepsTheTimeInstanceAndUserOfTheFirstAndTheGaugeCountsFromThere() {
+		start(2, EVERY_MINUTE, null);
+		MeterRegistry registry = new SimpleMeterRegistry();
+		GossipMetrics metrics = new GossipMetrics(this.fleet.get(1).gossipNode());
+		metrics.bindTo(registry);
+		Gauge paused = registry.get("gossip.jobs.paused").gauge();
+		assertThat(paused.value()).isZero();
+		this.fleet.get(0).gossipNode().services().setJobPaused("job", true, "first");
+		JobStatus.Pause pause = statusAt(this.fleet.get(0)).pause();
+		assertThat(paused.value()).isOne();
+		this.fleet.run(100);
+		assertThat(this.fleet.get(1).gossipNode().services().setJobPaused("job", true, "second").isConfirmed())
+			.isTrue();
+		assertThat(statuses()).extracting(JobStatus::pause).containsOnly(pause);
+		assertThat(paused.value()).isBetween(100.0, 101.0);
+		other().resume("job");
+		assertThat(paused.value()).isZero();
+		Reference.reachabilityFence(metrics);
 	}
 
 	@Test
@@ -303,7 +345,7 @@ class JobControlTests {
 		this.fleet.gateway().cluster().values().subscribe(changes::add);
 		this.fleet.runUntil(minute(1.5));
 		assertThat(this.fleet.get(0).gossipNode().services().setJobPaused("job", true, "operator"))
-			.satisfies((result) -> assertThat(result.problem()).contains("gossip.values.store is memory"))
+			.satisfies((result) -> assertThat(result.problem()).isNull())
 			.returns(true, ClusterJobs.PauseResult::isConfirmed);
 		String instance = this.fleet.get(0).name();
 		crashAndDeploy();

@@ -88,10 +88,6 @@ final class JobSchedule {
 		}
 		CronExpression expression = CronExpression.parse(this.cron);
 		ZoneId zoneId = zoneId();
-		if (expression.next(Instant.EPOCH.atZone(zoneId)) == null) {
-			throw new IllegalArgumentException(
-					"The cron expression '" + this.cron + "' matches no date. Use '-' to disable a job");
-		}
 		return node.services().scheduleCron(name, describeTimes(), this.timeout, (time) -> {
 			ZonedDateTime next = expression.next(time.atZone(zoneId));
 			return (next != null) ? next.toInstant() : null;
@@ -110,10 +106,15 @@ final class JobSchedule {
 	private String describeTimes() {
 		Duration period = (this.rate != null) ? this.rate : this.delay;
 		if (period == null) {
-			return isDisabled() ? "disabled" : "cron '" + this.cron + "' in " + zoneId();
+			return isDisabled() ? "disabled"
+					: "cron '" + this.cron + "' in " + zoneId() + (neverFires() ? ", only on request" : "");
 		}
 		return ((this.rate != null) ? "fixed rate " : "fixed delay ") + print(period)
 				+ (this.initialDelay.isZero() ? "" : ", initial delay " + print(this.initialDelay));
+	}
+
+	private boolean neverFires() {
+		return CronExpression.parse(this.cron).next(Instant.EPOCH.atZone(zoneId())) == null;
 	}
 
 	private static String print(Duration duration) {

@@ -50,6 +50,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -231,7 +232,6 @@ class ClusterScheduledTests {
 
 	static Stream<Arguments> invalidJobs() {
 		return Stream.of(arguments(Reports.class, "--cron=0 0 3 * *", "must consist of 6 fields"),
-				arguments(Reports.class, "--cron=0 0 3 30 2 *", "matches no date"),
 				arguments(Reports.class, "--cron=", "Exactly one of"),
 				arguments(Reports.class, "--zone=Europe/Atlantis", "Europe/Atlantis"),
 				arguments(Various.class, "--rate=daily", "daily"),
@@ -292,6 +292,35 @@ class ClusterScheduledTests {
 
 	static class South extends Reports {
 
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 0 3 * * *, 2025-12-30T14:51:17Z, 2025-12-30T02:00:00Z",
+			"0 0 3 * * *, 2025-12-30T02:00:00.001Z, 2025-12-30T02:00:00Z",
+			"0 0 3 * * *, 2025-07-01T00:59:59Z, 2025-06-30T01:00:00Z",
+			"0 30 2 * * *, 2025-10-26T01:45:00Z, 2025-10-26T01:30:00Z",
+			"0 0 0 29 2 *, 2025-12-30T00:00:00Z, 2024-02-28T23:00:00Z",
+			"*/20 * * 1 6 *, 2025-06-01T10:00:39Z, 2025-06-01T10:00:20Z" })
+	void aTimeThatTheCronNeverProducesIsRefusedWithTheNearestEarlierOne(String cron, Instant typed, Instant meant) {
+		ConfigurableApplicationContext context = start(Reports.class, "--cron=" + cron, "--zone=Europe/Berlin");
+		ClusterJobs jobs = context.getBean(ClusterJobs.class);
+		this.applications.run(5);
+		assertThatIllegalArgumentException().isThrownBy(() -> jobs.runNow("Reports.send", typed))
+			.withMessageContaining("nearest earlier one is " + meant);
+		jobs.runNow("Reports.send", meant);
+		this.applications.run(1);
+		assertThat(context.getBean(Reports.class).times).containsExactly(meant);
+	}
+
+	@Test
+	void aCronThatNeverFiresRunsOnlyOnRequestAndForAnyTime() {
+		ConfigurableApplicationContext context = start(Reports.class, "--cron=0 0 3 31 2 *");
+		this.applications.run(600);
+		context.getBean(ClusterJobs.class).runNow("Reports.send", EPOCH.minusSeconds(17));
+		this.applications.run(1);
+		assertThat(context.getBean(Reports.class).times).containsExactly(EPOCH.minusSeconds(17));
+		assertThat(jobsOf(context).get(0).schedule()).endsWith("only on request");
+		assertThat(TestNode.status(context).warnings()).isEmpty();
 	}
 
 	static class Reports {

@@ -69,7 +69,8 @@ class JobActionsIT {
 			.contains("\"scheduledTime\":\"2024-02-29T03:00:00Z\"", "cron '0 0 3 29 2 *' in UTC, timeout 200ms")
 			.doesNotContain("hunter2");
 		TestNode.await("the log", () -> output.getAll().contains("hunter2 is not valid for 2024-02-29T03:00:00Z"));
-		for (String time : List.of("2024-02-29T03:00:00", "1709175600", "", "2999-01-01T00:00:00Z")) {
+		for (String time : List.of("2024-02-29T14:51:17Z", "2024-02-29T03:00:00", "1709175600", "",
+				"2999-01-01T00:00:00Z")) {
 			assertThat(post(port, "{'action': 'run', 'job': 'digest', 'time': '" + time + "'}")).startsWith("400")
 				.contains(time);
 		}
@@ -79,15 +80,16 @@ class JobActionsIT {
 	@Test
 	void aTimeoutInterruptsARunAndLogsWhereItWas(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext context = start();
-		for (int run = 1; run <= 2; run++) {
-			TestNode.cluster(context).jobs().runNow("sleep", Instant.ofEpochSecond(run));
+		List<Instant> times = List.of(Instant.parse("2020-02-29T03:00:00Z"), Instant.parse("2024-02-29T03:00:00Z"));
+		for (Instant time : times) {
+			TestNode.cluster(context).jobs().runNow("sleep", time);
 		}
 		TestNode.await("both runs have ended",
 				() -> TestNode.node(context)
 					.diagnostics()
 					.job("sleep")
 					.filter((job) -> job.runningFor() == null && job.lastRun() != null
-							&& job.lastRun().scheduledTime().getEpochSecond() == 2)
+							&& job.lastRun().scheduledTime().equals(times.get(1)))
 					.isPresent());
 		assertThat(context.getBean(MeterRegistry.class)
 			.get("gossip.jobs.failures")
@@ -101,7 +103,7 @@ class JobActionsIT {
 	void aPauseIsAuditedRefusesRequestsAndSaysThatMemoryDoesNotLast(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext context = start();
 		String port = portOf(context);
-		assertThat(post(port, PAUSE)).startsWith("202 {\"confirmed\":true,\"paused\":true").contains("is memory");
+		assertThat(post(port, PAUSE)).isEqualTo("200 {\"confirmed\":true,\"paused\":true}");
 		assertThat(post(port, "{'action': 'run', 'job': 'sweep'}")).startsWith("409").contains("is paused since");
 		assertThat(post(port, RESUME)).startsWith("200 {\"confirmed\":true,\"paused\":false");
 		assertThat(post(port, PAUSE.replace("sweep", "swep"))).startsWith("400").contains("no job named 'swep'");
