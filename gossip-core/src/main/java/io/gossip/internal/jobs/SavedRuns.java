@@ -43,8 +43,6 @@ public final class SavedRuns {
 
 	private final JobOverview overview;
 
-	private final JobMemory memory;
-
 	private final JobHost host;
 
 	private final Store store;
@@ -53,11 +51,9 @@ public final class SavedRuns {
 
 	private final Map<String, Slot> slots = new HashMap<>();
 
-	public SavedRuns(String service, JobOverview overview, JobMemory memory, JobHost host, Store store,
-			Warnings warnings) {
+	public SavedRuns(String service, JobOverview overview, JobHost host, Store store, Warnings warnings) {
 		this.service = service;
 		this.overview = overview;
-		this.memory = memory;
 		this.host = host;
 		this.store = store;
 		this.warnings = warnings;
@@ -104,7 +100,7 @@ public final class SavedRuns {
 		boolean runsAnyway = (job.timetable().beginsAtOnce() && saved.stage() == JobRecord.Stage.RUNNING)
 				|| (due != null && owed != null && !owed.isAfter(due));
 		if (due == null || !due.isBefore(oldest) || isSkipped || runsAnyway) {
-			this.memory.merge(this.service, saved);
+			this.host.write(saved);
 		}
 		else if (!job.timetable().beginsAtOnce()) {
 			this.warnings.raise(Warning.JOB_MISSED, job.name(),

@@ -107,6 +107,23 @@ class SavedRunsTests {
 		assertThat(this.runs).hasSize(1);
 	}
 
+	@Test
+	void everyInstanceShowsARestoredRunAndNoneAnOverdueJob() {
+		this.application = (
+				instance) -> instance.cluster().jobs().scheduleAtFixedRate("job", Duration.ofDays(1), this.runs::add);
+		this.database.stop(start());
+		this.database.goDown();
+		GossipNode first = start();
+		List<GossipNode> all = List.of(first, start(this.database.node("orders", first)),
+				start(this.database.node("orders", first)));
+		this.database.failure = null;
+		this.database.run(Duration.ofSeconds(10));
+		assertThat(all).map((each) -> each.diagnostics().job("job").orElseThrow()).allSatisfy((job) -> {
+			assertThat(job.lastRun()).isNotNull();
+			assertThat(job.overdue()).isZero();
+		});
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 2 })
 	void aJobThatKillsItsProcessIsRepeatedOnlyOnce(int hoursUntilTheKill) {
