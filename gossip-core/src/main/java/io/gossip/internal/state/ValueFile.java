@@ -64,6 +64,16 @@ final class ValueFile implements ValueStore {
 		}
 	}
 
+	/** Returns false if there is no file, or it has nothing but the last runs of jobs. */
+	boolean mayHaveValues() {
+		try {
+			return !read().entries().stream().allMatch(Values::isRun);
+		}
+		catch (IOException ex) {
+			return true;
+		}
+	}
+
 	/** Renames the file and its copies, so that no later start reads them. */
 	void setAside(String suffix) throws IOException {
 		for (ChecksummedFile file : files()) {

@@ -79,7 +79,7 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 					Takeover.of(inDirectory.get(0), inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
 		}
 		if (storage == ValueStorage.JDBC && this.database != null) {
-			Rule rule = inDirectory.stream().anyMatch(ValueFile::exists) ? Rule.IGNORE : Rule.IF_EMPTY;
+			Rule rule = inDirectory.stream().anyMatch(ValueFile::mayHaveValues) ? Rule.IGNORE : Rule.IF_EMPTY;
 			stores.put(StoreKind.DATABASE, Takeover.of(this.database, inHome, rule, warnings));
 		}
 		else if (this.stateDirectory != null) {

@@ -1,5 +1,6 @@
 package io.gossip.internal.state;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import io.gossip.internal.ownership.Fleet;
 import io.gossip.internal.protocol.values.ValueMerge;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.ValueStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -242,6 +244,19 @@ class SavedRunsTests {
 				new ValueSites(this.database, sites.stateDirectory(), home, "", true), ValueStorage.JDBC));
 		assertThat(moved.cluster().values().all()).containsOnlyKeys("flag");
 		assertThat(savedRuns()).isEqualTo(madeUp);
+	}
+
+	@Test
+	void aDirectoryWithNothingButLastRunsDoesNotKeepTheTableFromTakingOverTheHome(@TempDir Path home) {
+		start(this.database.node("orders", null, new ValueSites(null, null, home, "", true), ValueStorage.FILE));
+		this.node.cluster().values().put("charging", "off");
+		this.database.stop(this.node);
+		ValueSites sites = new ValueSites(this.database, home.resolve("state"), home, "", true);
+		this.database.failure = new ValueStore.Refusal("permission denied", new IOException());
+		this.database.stop(start(this.database.node("orders", null, sites, ValueStorage.JDBC)));
+		this.database.failure = null;
+		start(this.database.node("orders", null, sites, ValueStorage.JDBC));
+		assertThat(this.node.cluster().values().all()).containsOnlyKeys("charging");
 	}
 
 	@Tag("slow")
