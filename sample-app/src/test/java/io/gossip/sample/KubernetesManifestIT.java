@@ -16,6 +16,7 @@ import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +38,7 @@ class KubernetesManifestIT {
 
 	@Test
 	@SuppressWarnings("try") // the block only ends the servers
-	void theManifestIsValidAndMeetsTheRestrictedLevelOfPodSecurity() throws Exception {
+	void theManifestAndTheGuidesVolumeAreValidAndMeetTheRestrictedLevelOfPodSecurity() throws Exception {
 		String etcdUrl = "http://127.0.0.1:" + freePort();
 		try (ChildProcess etcd = startEtcd(etcdUrl); ChildProcess server = startApiServer(etcdUrl)) {
 			Eventually.eventually("the API server is ready", Duration.ofMinutes(2), Duration.ofMillis(500), () -> {
@@ -49,18 +50,20 @@ class KubernetesManifestIT {
 			kubectl("create", "namespace", "shop").run();
 			kubectl("label", "namespace", "shop", "pod-security.kubernetes.io/warn=restricted").run();
 
-			assertThat(apply(MANIFEST).run()).contains("statefulset.apps/quotes created (server dry run)",
-					"statefulset.apps/storefront created (server dry run)");
+			assertThat(apply(MANIFEST).run()).contains("deployment.apps/quotes created (server dry run)",
+					"deployment.apps/storefront created (server dry run)");
+			Path withVolume = write("volume.yaml", new Yaml().dump(VolumeRecipe.workload()));
+			assertThat(apply(withVolume).run()).contains("statefulset.apps/quotes created (server dry run)");
 
-			assertRefused("runAsNonRoot: true", "runAsNonRoot: false", "would violate PodSecurity");
-			assertRefused("startupProbe:", "startProbe:", "unknown field");
-			assertRefused("accessModes:", "accessMode:", "volumeClaimTemplates[0].spec.accessMode");
+			assertRefused(MANIFEST, "runAsNonRoot: true", "runAsNonRoot: false", "would violate PodSecurity");
+			assertRefused(MANIFEST, "startupProbe:", "startProbe:", "unknown field");
+			assertRefused(withVolume, "accessModes:", "accessMode:", "volumeClaimTemplates[0].spec.accessMode");
 		}
 	}
 
 	/** Shows that the server would notice a mistake. */
-	private void assertRefused(String right, String wrong, String complaint) throws IOException {
-		Path changed = write("changed.yaml", Files.readString(MANIFEST).replace(right, wrong));
+	private void assertRefused(Path file, String right, String wrong, String complaint) throws IOException {
+		Path changed = write("changed.yaml", Files.readString(file).replace(right, wrong));
 		try (ChildProcess attempt = apply(changed).start()) {
 			assertThat(attempt.awaitExit()).isNotZero();
 			assertThat(attempt.output()).contains(complaint);
