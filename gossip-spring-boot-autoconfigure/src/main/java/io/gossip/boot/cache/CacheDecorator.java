@@ -143,7 +143,7 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 		return (CacheManager) factory.getProxy(this.beans.getBeanClassLoader());
 	}
 
-	private static boolean canShare(Cache cache) {
+	static boolean canShare(Cache cache) {
 		Cache actual = AfterCompletion.unwrap(cache);
 		return !(actual instanceof SharedCache) && Stream.of(actual, actual.getNativeCache())
 			.noneMatch((part) -> REMOTE.stream().anyMatch(part.getClass().getName()::startsWith));

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.config.InvalidSettingException;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.cache.spi.CacheImplementor;
@@ -30,6 +31,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -37,16 +39,18 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Fails the start if the choice of the manager is ambiguous, or a change of a listed
- * cache would not reach the other instances. Otherwise it logs which caches are shared.
+ * Fails the start if the choice of the manager is ambiguous, a change of a listed cache
+ * would not reach the other instances, or a cache has been {@link ForgottenCaches
+ * forgotten}. Otherwise it logs which caches are shared.
  *
  * @param beans the beans of the context
  * @param decorator what has chosen the managers
  * @param caches the listed caches
- * @param named the managers that the application has named
+ * @param properties what the application has listed and named
+ * @param hasPeers whether the application takes part in a cluster
  */
 record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator decorator, SharedCaches caches,
-		List<String> named) implements SmartInitializingSingleton {
+		GossipProperties.Cache properties, boolean hasPeers) implements SmartInitializingSingleton {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
 
@@ -60,8 +64,9 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 	public void afterSingletonsInstantiated() {
 		Collection<CacheAspectSupport> aspects = this.beans.getBeansOfType(CacheAspectSupport.class, false, false)
 			.values();
-		List<CacheManager> managers = this.named.isEmpty() ? List.of(defaultManager(aspects))
-				: this.named.stream().map(this::namedManager).toList();
+		List<String> named = this.properties.managers();
+		List<CacheManager> managers = named.isEmpty() ? List.of(defaultManager(aspects))
+				: named.stream().map(this::namedManager).toList();
 		Set<String> regions = ClassUtils.isPresent("org.hibernate.SessionFactory", getClass().getClassLoader())
 				? Hibernate.regions(this.beans) : Set.of();
 		for (CacheChannel channel : this.caches.channels()) {
@@ -84,15 +89,30 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 		Set<String> changed = new TreeSet<>();
 		Set<String> used = new HashSet<>();
+		ForgottenCaches forgotten = new ForgottenCaches();
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			Class<?> type = userClassOf(name);
 			for (Method method : methodsOf(type)) {
-				checkJCache(method, type, changed);
-				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed, used));
+				checkJCache(method, type, changed, forgotten);
+				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed, used, forgotten));
 			}
 		}
+		this.properties.unshared().forEach(changed::remove);
 		checkSpelling(changed, used);
-		reportCaches(changed);
+		List<String> unlisted = changed.stream()
+			.filter((name) -> !name.isEmpty() && this.caches.find(name) == null)
+			.toList();
+		if (this.hasPeers && named.isEmpty() && hasPlainResolver(aspects)) {
+			forgotten.refuse(managers.get(0), unlisted, this.properties.names());
+		}
+		reportCaches(unlisted);
+	}
+
+	/** Any other resolver may take a cache from anywhere, or under another name. */
+	private static boolean hasPlainResolver(Collection<CacheAspectSupport> aspects) {
+		return !aspects.isEmpty() && aspects.stream()
+			.map(CacheAspectSupport::getCacheResolver)
+			.allMatch((resolver) -> resolver != null && resolver.getClass() == SimpleCacheResolver.class);
 	}
 
 	/** A manager creates any cache on demand, so a misspelled name would go unnoticed. */
@@ -117,10 +137,11 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 	}
 
-	/** An unlisted cache is no reason for a warning, because it may be on a server. */
-	private void reportCaches(Set<String> changed) {
+	/**
+	 * The remaining caches are no reason for a warning, because they may be on a server.
+	 */
+	private void reportCaches(List<String> unshared) {
 		List<String> shared = this.caches.channels().stream().map(CacheChannel::name).toList();
-		List<String> unshared = changed.stream().filter((name) -> !name.isEmpty() && !shared.contains(name)).toList();
 		this.caches.setUnshared(unshared);
 		LOGGER.info("Shared caches: {}{}", String.join(", ", shared),
 				unshared.isEmpty() ? "" : ". Changed by annotations, but not shared: " + String.join(", ", unshared)
@@ -192,19 +213,22 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 	}
 
-	private void checkJCache(Method method, Class<?> type, Set<String> changed) {
+	private void checkJCache(Method method, Class<?> type, Set<String> changed, ForgottenCaches forgotten) {
 		MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
 		for (String annotation : JCACHE_CHANGES) {
 			MergedAnnotation<?> found = annotations.get("javax.cache.annotation." + annotation);
 			if (!found.isPresent()) {
 				continue;
 			}
+			MergedAnnotation<?> defaults = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
+				.get("javax.cache.annotation.CacheDefaults");
 			String cache = found.hasNonDefaultValue("cacheName") ? found.getString("cacheName")
-					: MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
-						.get("javax.cache.annotation.CacheDefaults")
-						.getValue("cacheName", String.class)
-						.orElse("");
+					: defaults.getValue("cacheName", String.class).orElse("");
 			changed.add(cache);
+			if (Stream.of(found, defaults)
+				.noneMatch((each) -> each.isPresent() && each.hasNonDefaultValue("cacheResolverFactory"))) {
+				forgotten.addChange(cache, method);
+			}
 			// JCache's annotations ask a CachingConfigurer for a manager of their own.
 			boolean isUnsent = annotation.equals("CachePut") || this.decorator.hasManagerWithoutBean();
 			if (isUnsent && this.caches.find(cache) != null) {
@@ -217,13 +241,16 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 	}
 
 	private void checkAnnotations(CacheAspectSupport aspect, Method method, Class<?> type, Set<String> changed,
-			Set<String> used) {
+			Set<String> used, ForgottenCaches forgotten) {
 		CacheOperationSource source = aspect.getCacheOperationSource();
 		Collection<CacheOperation> operations = (source != null) ? source.getCacheOperations(method, type) : null;
 		for (CacheOperation operation : Objects.requireNonNullElse(operations, List.<CacheOperation>of())) {
 			used.addAll(operation.getCacheNames());
 			if (operation instanceof CacheEvictOperation || operation instanceof CachePutOperation) {
 				changed.addAll(operation.getCacheNames());
+				if (usesDefaultManager(operation)) {
+					operation.getCacheNames().forEach((name) -> forgotten.addChange(name, method));
+				}
 			}
 			String cache = operation.getCacheNames()
 				.stream()
@@ -236,12 +263,22 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 						+ aspect.getClass().getName() + ". Use @CacheEvict, or Spring's own interceptor in proxy mode");
 			}
 			String manager = operation.getCacheManager();
-			if (cache != null && this.named.isEmpty() && !manager.isEmpty() && this.decorator.chosen()
-				.stream()
-				.noneMatch((name) -> BeanFactoryAnnotationUtils.isQualifierMatch(manager::equals, name, this.beans))) {
+			if (cache != null && this.properties.managers().isEmpty() && !manager.isEmpty() && !isChosen(manager)) {
 				throw ambiguous(where + " takes the cache '" + cache + "' from the manager '" + manager + "'");
 			}
 		}
+	}
+
+	private boolean usesDefaultManager(CacheOperation operation) {
+		String manager = operation.getCacheManager();
+		return operation.getCacheResolver().isEmpty()
+				&& (manager.isEmpty() || (isChosen(manager) && !this.decorator.hasManagerWithoutBean()));
+	}
+
+	private boolean isChosen(String qualifier) {
+		return this.decorator.chosen()
+			.stream()
+			.anyMatch((name) -> BeanFactoryAnnotationUtils.isQualifierMatch(qualifier::equals, name, this.beans));
 	}
 
 	private static InvalidSettingException unshareable(String cache, String reason) {

@@ -11,7 +11,8 @@ import io.gossip.Member;
  * What the endpoint shows of this instance's caches, which includes no key or value.
  *
  * @param shared the caches that this instance lists, ordered by name
- * @param unshared the names of the other caches that its annotations change
+ * @param unshared the names of the other caches that its annotations change, except for
+ * those in {@code gossip.cache.unshared}
  * @hidden
  */
 @Internal

@@ -78,7 +78,7 @@ public final class GossipCacheAutoConfiguration {
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	CacheSetupCheck gossipCacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator decorator,
 			SharedCaches caches, GossipProperties properties) {
-		return new CacheSetupCheck(beans, decorator, caches, properties.cache().managers());
+		return new CacheSetupCheck(beans, decorator, caches, properties.cache(), properties.enabled());
 	}
 
 	@Bean

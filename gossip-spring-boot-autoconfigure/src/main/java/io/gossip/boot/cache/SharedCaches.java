@@ -112,13 +112,18 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 	 */
 	@Nullable CacheChannel expectShared(Cache used) {
 		CacheChannel channel = find(used.getName());
-		if (channel != null && (!this.hasNamedManagers || LOCAL.contains(used.getClass().getName()))
+		if (channel != null && (!this.hasNamedManagers || isLocal(used))
 				&& channel.caches().stream().noneMatch((entries) -> entries.has(used))) {
 			this.services.warn("cache " + used.getName(), "The cache '" + used.getName()
 					+ "' is not shared, because an annotation takes it from another"
 					+ " manager than the chosen one. Make that manager a bean, and name it in gossip.cache.managers.");
 		}
 		return channel;
+	}
+
+	/** Returns whether a cache is Spring's adapter for Caffeine or for a map. */
+	static boolean isLocal(Cache cache) {
+		return LOCAL.contains(cache.getClass().getName());
 	}
 
 	@Override

@@ -226,8 +226,8 @@ class CacheManagersTests {
 	void oneLineNamesTheSharedCachesAndThoseThatAreChangedButNotShared(String names, String text,
 			CapturedOutput output) {
 		this.two = this.applications.start(TestNode.application(ManyCaches.class).sources(Sharing.class),
-				"--gossip.cache.names=" + names, "--logging.level.io.gossip.cache=info",
-				"--spring.main.lazy-initialization=true");
+				"--gossip.cache.names=" + names, "--gossip.cache.managers=manager",
+				"--logging.level.io.gossip.cache=info", "--spring.main.lazy-initialization=true");
 		assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("Shared caches"))
 			.singleElement()
 			.asString()
@@ -253,7 +253,7 @@ class CacheManagersTests {
 	@Test
 	void anUnusedNameIsNoMistakeIfTheSimilarCacheIsSharedToo() {
 		this.two = this.applications.start(TestNode.application(ManyCaches.class).sources(Sharing.class),
-				"--gossip.cache.names=users,Users,Countries");
+				"--gossip.cache.names=users,Users,Countries", "--gossip.cache.unshared=carts,orders,prices");
 		assertThat(this.two.getBean(SharedCaches.class).channels()).hasSize(3);
 	}
 

@@ -164,8 +164,11 @@ class GossipPageInBrowserIT {
 	@Test
 	void anInstanceThatDoesNotShareACacheAndAFailingJobAreShown() throws Exception {
 		String names = "--gossip.cache.names=prices";
-		try (ConfigurableApplicationContext one = TestNode.web(Caching.class, names, "--gossip.node.name=one");
-				ConfigurableApplicationContext two = TestNode.run(Caching.class, names, TestNode.seed(one));
+		// With a named manager, the unlisted cache does not fail the start.
+		String managers = "--gossip.cache.managers=cacheManager";
+		try (ConfigurableApplicationContext one = TestNode.web(Caching.class, names, managers,
+				"--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.run(Caching.class, names, managers, TestNode.seed(one));
 				ConfigurableApplicationContext three = TestNode.run(Caching.class, TestNode.seed(one),
 						"--gossip.node.name=three")) {
 			TestNode.awaitAlive(three, 3);
