@@ -1,7 +1,10 @@
 package io.gossip.boot.endpoint;
 
 import java.security.Principal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +34,8 @@ import org.springframework.context.ApplicationEventPublisher;
 /**
  * An {@link Endpoint @Endpoint} that shows the cluster values, and who set them when. If
  * {@code management.endpoint.gossipvalues.access} is {@code unrestricted}, it can also
- * change them. Each such change is an audit event.
+ * change them. Each such change is an audit event. All spellings of a key of a bound
+ * record count as one key here.
  */
 @Endpoint(id = "gossipvalues", defaultAccess = Access.READ_ONLY)
 class ClusterValuesEndpoint {
@@ -71,7 +75,8 @@ class ClusterValuesEndpoint {
 	/** Returns one value, or null (status 404) if there is none. */
 	@ReadOperation
 	public @Nullable String value(@Selector(match = Match.ALL_REMAINING) String[] path) {
-		return this.node.cluster().values().get(keyOf(path, null)).orElse(null);
+		String key = keyOf(path, null);
+		return this.node.cluster().values().get(spellingsOf(key).stream().findFirst().orElse(key)).orElse(null);
 	}
 
 	/**
@@ -90,6 +95,7 @@ class ClusterValuesEndpoint {
 		return change(context, path, key, value, !Boolean.TRUE.equals(force));
 	}
 
+	/** Removes a value. If there was none, the status is 404. */
 	@DeleteOperation
 	public WebEndpointResponse<Object> remove(SecurityContext context,
 			@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String key) {
@@ -99,6 +105,24 @@ class ClusterValuesEndpoint {
 	private static String keyOf(String[] path, @Nullable String key) {
 		String joined = String.join("/", path);
 		return (joined.isEmpty() && key != null) ? key : joined;
+	}
+
+	private List<String> spellingsOf(String key) {
+		return (this.records != null) ? this.records.findSpellings(key) : List.of();
+	}
+
+	/**
+	 * Returns the keys to write. The new value comes first and the spelling that applies
+	 * last, so that neither the default nor an overridden value applies in between.
+	 */
+	private static List<String> writesFor(String key, @Nullable String value, List<String> spellings) {
+		List<String> keys = new ArrayList<>(spellings);
+		if (value != null || !keys.contains(key)) {
+			keys.remove(key);
+			keys.add(key);
+		}
+		Collections.reverse(keys);
+		return keys;
 	}
 
 	private WebEndpointResponse<Object> change(SecurityContext context, String[] path, @Nullable String givenKey,
@@ -111,27 +135,52 @@ class ClusterValuesEndpoint {
 		Principal principal = context.getPrincipal();
 		String user = (principal != null) ? principal.getName() : null;
 		String who = Objects.requireNonNullElse(user, "anonymous");
-		ValueChange change;
+		List<ValueChange> changes = new ArrayList<>();
+		String previous = null;
 		try {
 			Answers.requireJoined(this.node);
+			List<String> spellings = spellingsOf(key);
 			Optional<String> mistake = (isChecked && value != null && this.records != null)
-					? this.records.findMistake(key, value) : Optional.empty();
+					? this.records.findMistake(key, value, spellings) : Optional.empty();
 			if (mistake.isPresent()) {
 				return Answers.badRequest(mistake.get() + ". To store it all the same, add \"force\": true");
 			}
-			change = this.node.services().changeValue(key, value, user);
+			for (String each : writesFor(key, value, spellings)) {
+				ValueChange change = this.node.services().changeValue(each, each.equals(key) ? value : null, user);
+				changes.add(change);
+				if (spellings.isEmpty() || each.equals(spellings.get(0))) {
+					previous = change.previous();
+				}
+			}
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
-			return Answers.failure(ex, Map.of(), () -> {
+			Runnable audit = () -> {
 				LOGGER.info("The user '{}' has asked to change the cluster value '{}' through the endpoint,"
 						+ " which the node has not confirmed", who, key);
 				audit(who, key, value, null);
-			});
+			};
+			if (changes.isEmpty()) {
+				return Answers.failure(ex, Map.of(), audit);
+			}
+			audit.run();
+			return Answers.of(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, Map.of(),
+					"The change of '" + key
+							+ "' may still take effect, but another spelling of that key remains. Repeat the request. "
+							+ ex.getMessage());
 		}
 		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", who, key);
-		audit(who, key, value, change.previous());
-		return (change.unsaved() != null) ? Answers.of(Answers.STATUS_ACCEPTED, Map.of(), change.unsaved())
-				: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+		audit(who, key, value, previous);
+		if (value == null && changes.stream().allMatch((change) -> change.previous() == null)) {
+			return Answers.of(WebEndpointResponse.STATUS_NOT_FOUND, Map.of(), "The key '" + key
+					+ "' had no value on this instance, so nothing was rolled back. Look it up in the list of all"
+					+ " values");
+		}
+		return changes.stream()
+			.map(ValueChange::unsaved)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.map((unsaved) -> Answers.of(Answers.STATUS_ACCEPTED, Map.of(), unsaved))
+			.orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT));
 	}
 
 	private void audit(String user, String key, @Nullable String value, @Nullable String previous) {

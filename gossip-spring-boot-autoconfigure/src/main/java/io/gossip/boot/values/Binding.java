@@ -1,8 +1,10 @@
 package io.gossip.boot.values;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,23 +70,57 @@ final class Binding<T extends Record> {
 		}
 	}
 
-	/** Finds out what a change would do, without applying it. */
-	Preview preview(String key, String value) {
+	/** Names the keys of the settings, if a key is below their prefix. */
+	Optional<String> listKeysBeside(String key) {
+		return this.binder.isBelowPrefix(key)
+				? Optional
+					.of("The settings " + this.binder + " have the keys " + String.join(", ", defaults().keySet()))
+				: Optional.empty();
+	}
+
+	/** Returns whether the settings have a value from exactly this key. */
+	boolean uses(String key) {
+		return this.state.bound.used().contains(key);
+	}
+
+	/** Returns a test for the spellings of a key, or nothing if the settings lack it. */
+	Optional<Predicate<String>> spellingsOf(String key) {
+		return this.binder.covers(key) ? this.binder.spellingsOf(key, this.state.accepted) : Optional.empty();
+	}
+
+	/**
+	 * Finds out what a change would do, without applying it.
+	 * @param replaced the spellings of the key that have a value now
+	 */
+	Preview preview(String key, String value, List<String> replaced) {
 		State<T> current = this.state;
 		if (!this.binder.covers(key)) {
 			return new Preview(null, false, effective().keySet());
 		}
 		Map<String, String> candidate = new TreeMap<>(current.accepted);
+		replaced.forEach(candidate::remove);
 		candidate.put(key, value);
 		try {
 			RecordBinder.Bound<T> bound = this.binder.bind(candidate);
 			return new Preview(null, bound.used().contains(key), this.binder.keysOf(bound).keySet());
 		}
 		catch (RuntimeException ex) {
-			return new Preview(Fault.isOfKeyAlone(ex, key)
+			boolean isRefused = Fault.isOfKeyAlone(ex, key)
+					|| (replaced.stream().anyMatch(this::uses) && !isValidWithWaitingKeys(key, value, replaced));
+			return new Preview(isRefused
 					? "The settings " + this.binder + " cannot take " + key + "='" + value + "': " + Fault.reasonOf(ex)
 					: null, true, Set.of());
 		}
+	}
+
+	/** Returns whether a value would apply together with some that were rejected. */
+	private boolean isValidWithWaitingKeys(String key, String value, List<String> replaced) {
+		State<T> current = this.state;
+		Map<String, ClusterValue> wanted = new TreeMap<>(current.wanted);
+		replaced.forEach(wanted::remove);
+		wanted.put(key, new ClusterValue(value, "", null, Instant.EPOCH));
+		State<T> next = new ValidKeySearch<>(this.binder, current, wanted, () -> false).run((each) -> true);
+		return value.equals(next.accepted.get(key)) && next.bound.used().contains(key);
 	}
 
 	/** Binds the current values, and from now on each change. */

@@ -1,5 +1,6 @@
 package io.gossip.boot.values;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.gossip.Internal;
 import io.gossip.boot.TypedValues;
@@ -70,11 +73,41 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 		};
 	}
 
-	/** Returns why a change is most likely a mistake, judging by the bound records. */
-	public Optional<String> findMistake(String key, String value) {
+	/**
+	 * Returns the spellings of a key that have a value, beginning with the one that
+	 * applies. Keys count as one only if they do for each record that has the key.
+	 */
+	public List<String> findSpellings(String key) {
+		String letters = Spelling.lettersOf(key);
+		List<String> similar = this.node.cluster()
+			.values()
+			.entries()
+			.keySet()
+			.stream()
+			.filter((each) -> Spelling.beginsWith(each, letters) && Spelling.lettersOf(each).equals(letters))
+			.toList();
+		if (similar.stream().allMatch(key::equals)) {
+			return similar;
+		}
+		Predicate<String> isSpelling = this.bindings.values()
+			.stream()
+			.flatMap((binding) -> binding.spellingsOf(key).stream())
+			.reduce(Predicate::and)
+			.orElse(key::equals);
+		return similar.stream()
+			.filter(isSpelling)
+			.sorted(Comparator.comparing((each) -> this.bindings.values().stream().noneMatch((it) -> it.uses(each))))
+			.toList();
+	}
+
+	/**
+	 * Returns why a change is most likely a mistake, judging by the bound records.
+	 * @param replaced the {@linkplain #findSpellings spellings} that the change replaces
+	 */
+	public Optional<String> findMistake(String key, String value, List<String> replaced) {
 		List<Binding.Preview> previews = this.bindings.values()
 			.stream()
-			.map((each) -> each.preview(key, value))
+			.map((each) -> each.preview(key, value, replaced))
 			.toList();
 		if (previews.stream().anyMatch(Binding.Preview::isUsed)) {
 			return previews.stream().map(Binding.Preview::problem).filter(Objects::nonNull).sorted().findFirst();
@@ -84,9 +117,17 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 		}
 		Set<String> known = new TreeSet<>();
 		previews.forEach((preview) -> known.addAll(preview.keys()));
-		return Spelling.findIntended(key, known)
-			.map((intended) -> "The key '" + key + "' would have no effect on this instance, which has bound '"
-					+ intended + "'");
+		String intended = Spelling.findIntended(key, known)
+			.map((each) -> ", which has bound '" + each + "'")
+			.orElse("");
+		String keys = this.bindings.values()
+			.stream()
+			.flatMap((binding) -> binding.listKeysBeside(key).stream())
+			.sorted()
+			.map((sentence) -> ". " + sentence)
+			.collect(Collectors.joining());
+		return (intended.isEmpty() && keys.isEmpty()) ? Optional.empty()
+				: Optional.of("The key '" + key + "' would have no effect on this instance" + intended + keys);
 	}
 
 	/** Returns the keys of all bound records. */

@@ -12,9 +12,11 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import io.gossip.boot.values.ValueSource.Literal;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,11 @@ final class RecordBinder<T extends Record> {
 		return Spelling.beginsWith(key, this.prefixLetters);
 	}
 
+	/** Returns whether a key consists of the prefix and further elements. */
+	boolean isBelowPrefix(String key) {
+		return covers(key) && this.prefix.isAncestorOf(ValueSource.nameOf(key));
+	}
+
 	/** Returns the keys of a record, with their values. */
 	SortedMap<String, @Nullable String> keysOf(Bound<T> bound) {
 		return RecordKeys.of(this.prefix.toString(), bound.settings());
@@ -78,25 +85,48 @@ final class RecordBinder<T extends Record> {
 
 	/** Returns the record, or throws an exception if it would not be valid. */
 	Bound<T> bind(Map<String, String> values) {
-		ValueSource source = new ValueSource(values);
-		List<ConfigurationPropertySource> sources = new ArrayList<>();
-		sources.add(source);
-		ConfigurationPropertySources.get(this.environment).forEach(sources::add);
-		PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(this.environment);
-		Binder binder = new Binder(sources, (value) -> (value instanceof Literal literal) ? literal.text()
-				: placeholders.resolvePlaceholders(value));
-		DataOnly handler = new DataOnly(source);
-		T settings = binder.bindOrCreate(this.prefix, Bindable.of(this.type), handler);
+		DataOnly handler = new DataOnly(new ValueSource(values));
+		T settings = bind(handler);
 		Map<String, String> ineffective = new TreeMap<>();
 		for (String key : values.keySet()) {
 			if (!handler.used.contains(key)) {
-				handler.components.stream()
-					.filter((component) -> isMeantFor(key, component))
+				handler.names.stream()
+					.filter((name) -> this.prefix.isParentOf(name) && isMeantFor(key, name))
 					.forEach((component) -> ineffective.put(key, "it has no effect on '" + component
 							+ "', because it does not fit that type or another key takes precedence"));
 			}
 		}
 		return new Bound<>(settings, handler.used, ineffective);
+	}
+
+	private T bind(DataOnly handler) {
+		List<ConfigurationPropertySource> sources = new ArrayList<>();
+		sources.add(handler.source);
+		ConfigurationPropertySources.get(this.environment).forEach(sources::add);
+		PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(this.environment);
+		Binder binder = new Binder(sources, (value) -> (value instanceof Literal literal) ? literal.text()
+				: placeholders.resolvePlaceholders(value));
+		return binder.bindOrCreate(this.prefix, Bindable.of(this.type), handler);
+	}
+
+	/**
+	 * Returns a test for the spellings of a key, or nothing if the record lacks the key.
+	 * Only a trial binding shows which of its elements are the exact keys of a map.
+	 * @param valid values that the record accepts
+	 */
+	Optional<Predicate<String>> spellingsOf(String key, Map<String, String> valid) {
+		Map<String, String> values = new TreeMap<>(valid);
+		values.putIfAbsent(key, "");
+		DataOnly handler = new DataOnly(new ValueSource(values));
+		try {
+			bind(handler);
+		}
+		catch (RuntimeException ex) {
+			// The binder meets the key before it can reject the empty text.
+		}
+		ConfigurationPropertyName name = ValueSource.nameOf(key);
+		return handler.names.contains(name) ? Optional.of((other) -> handler.source.isSpellingOf(other, name))
+				: Optional.empty();
 	}
 
 	private static boolean isMeantFor(String key, ConfigurationPropertyName component) {
@@ -128,7 +158,8 @@ final class RecordBinder<T extends Record> {
 		/** The keys whose values have become part of the record. */
 		private final Set<String> used = new HashSet<>();
 
-		private final Set<ConfigurationPropertyName> components = new HashSet<>();
+		/** The names that the binder has met, at any depth. */
+		private final Set<ConfigurationPropertyName> names = new HashSet<>();
 
 		private DataOnly(ValueSource source) {
 			super(new ValidationBindHandler(RecordBinder.this.validators));
@@ -148,9 +179,7 @@ final class RecordBinder<T extends Record> {
 				this.source.expectMap(name, RecordKeys.isPlain(values) && !Collection.class.isAssignableFrom(values)
 						&& !Map.class.isAssignableFrom(values));
 			}
-			if (RecordBinder.this.prefix.isParentOf(name)) {
-				this.components.add(name);
-			}
+			this.names.add(name);
 			return super.onStart(name, target, context);
 		}
 

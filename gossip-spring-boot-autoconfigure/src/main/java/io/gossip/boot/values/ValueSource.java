@@ -77,6 +77,12 @@ final class ValueSource implements IterableConfigurationPropertySource {
 		return (found != null) ? new ConfigurationProperty(name, found, null) : null;
 	}
 
+	/** Returns whether a key is a spelling of a name that the binder has met. */
+	boolean isSpellingOf(String key, ConfigurationPropertyName name) {
+		ConfigurationPropertyName spelled = nameOf(key);
+		return spelled.equals(name) && hasSameMapKeys(spelled, name);
+	}
+
 	private boolean hasSameMapKeys(ConfigurationPropertyName one, ConfigurationPropertyName other) {
 		boolean isInPlainMap = false;
 		for (int i = 1; i < one.getNumberOfElements() && !this.maps.isEmpty(); i++) {

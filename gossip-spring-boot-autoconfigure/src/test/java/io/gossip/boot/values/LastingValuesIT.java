@@ -125,6 +125,10 @@ class LastingValuesIT {
 			assertThat(switchOff(context).statusCode()).isEqualTo(202);
 			TestNode.await("the reason", () -> switchOff(context).body().contains("the home directory does not exist"));
 			assertThat(context.getBean(Notifications.class).settings.get().smsEnabled()).isFalse();
+			String port = context.getEnvironment().getProperty("local.server.port");
+			assertThat(Notifications.request(port, "POST", "/notify.smsEnabled", "{'value': true}").statusCode())
+				.isEqualTo(202);
+			assertThat(context.getBean(ClusterValues.class).all()).containsOnlyKeys("notify.smsEnabled");
 		}
 	}
 

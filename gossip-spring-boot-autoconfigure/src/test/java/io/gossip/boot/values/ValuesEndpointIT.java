@@ -65,7 +65,8 @@ class ValuesEndpointIT {
 			"notify.window.from, one, not a valid number", "notify.email-enable, false, 'notify.email-enabled'",
 			"notify.emailEnable, false, 'notify.email-enabled'", "notify.sms-enabeld, false, 'notify.sms-enabled'",
 			"NOTIFY_SMS_ENABLED, false, 'notify.sms-enabled'", "notify.window.form, 1, 'notify.window.from'",
-			"notifi.batch, 1, 'notify.batch'" })
+			"notifi.batch, 1, 'notify.batch'", "notify.flow, 5, notify.sms-enabled",
+			"notify.batch-eu, 5, notify.window.from" })
 	void aMistakeIsRefusedWithItsReasonUnlessItIsForced(String key, String value, String reason) {
 		HttpResponse<String> refusal = set(key, value);
 		assertThat(refusal.statusCode()).isEqualTo(400);
@@ -78,8 +79,8 @@ class ValuesEndpointIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "notify.flow", "checkout.flow", "notify.batch-eu", "notify.limits.a",
-			"notify.limits.org43", "notify.BATCH" })
+	@ValueSource(
+			strings = { "notify-eu.flow", "checkout.flow", "notify.limits.a", "notify.limits.org43", "notify.BATCH" })
 	void otherKeysAndTheEntriesOfAMapAreFree(String key) {
 		assertThat(set(key, "5").statusCode()).isEqualTo(204);
 	}
@@ -91,9 +92,14 @@ class ValuesEndpointIT {
 	}
 
 	@Test
-	void aSecondSpellingThatWouldBeIgnoredIsRefused() {
+	void aSecondSpellingReplacesTheFirstAndARemovalOfNothingGets404() {
 		set("notify.sms-enabled", "true");
-		assertThat(set("notify.smsEnabled", "false").body()).contains("no effect", "notify.sms-enabled");
+		assertThat(set("notify.smsEnabled", "false").statusCode()).isEqualTo(204);
+		assertThat(settings().smsEnabled()).isFalse();
+		assertThat(request("DELETE", "/notify.sms-enabled", "").statusCode()).isEqualTo(204);
+		HttpResponse<String> again = request("DELETE", "/notify.sms-enabled", "");
+		assertThat(again.statusCode()).isEqualTo(404);
+		assertThat(json(again).get("problem").asString()).contains("'notify.sms-enabled' had no value");
 	}
 
 	@Test

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import feign.Client;
 import feign.Request;
+import io.gossip.boot.TypedValues;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Preset;
 import io.gossip.config.Settings;
@@ -100,6 +101,8 @@ class OperationsTests {
 	void aScriptCanChangeAValueOnlyWithTheRoleAndIfTheEndpointNeedsNoCsrfToken(String profile, String password, String role, int status) {
 		try (ConfigurableApplicationContext context = run("flags," + profile, "--spring.security.user.password=secret",
 				"--spring.security.user.roles=" + role)) {
+			// The key that the guide posts must be in the record that it binds.
+			new Sharing().bind(context.getBean(TypedValues.class));
 			int answer = actuator(context).post()
 				.uri("/gossipvalues/checkout.flow")
 				.headers((headers) -> headers.setBasicAuth("user", password))

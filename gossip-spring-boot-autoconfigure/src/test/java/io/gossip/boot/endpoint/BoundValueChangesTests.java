@@ -1,0 +1,283 @@
+package io.gossip.boot.endpoint;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+import io.gossip.ClusterValues;
+import io.gossip.boot.TypedValues;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.values.ClusterTypedValues;
+import io.gossip.boot.values.GossipValuesAutoConfiguration;
+import io.gossip.internal.protocol.values.Values;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.Assert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+/** The endpoint answers with 204 only if a change does what the operator expects. */
+class BoundValueChangesTests {
+
+	@AutoClose
+	private final SimulatedApplications applications = new SimulatedApplications();
+
+	private final Service service = new Service();
+
+	private final ClusterValues values = this.service.context.getBean(ClusterValues.class);
+
+	private final Supplier<Billing> billing = this.service.bind("billing", Billing.class);
+
+	@ParameterizedTest
+	@ValueSource(strings = { "billing.charging", "billing.charging-disabled", "BILLING.CHARGING", "billing.retry.count",
+			"billing.limit.max", "billing.regions.eu.count" })
+	void aNewKeyThatTheRecordLacksIsRefusedUnlessItIsForcedAndIsThenFree(String key) {
+		assertThat(this.service.set(key, "1")).startsWith("400")
+			.contains(key, "billing.charging-enabled, ", "billing.retry.max-attempts", "\"force\": true");
+		assertThat(this.values.all()).isEmpty();
+		assertThat(this.service.force(key, "1")).isEqualTo("204");
+		assertThat(this.service.set(key, "2")).isEqualTo("204");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "billing.limit", "BILLING.LIMIT", "billing.retry.max_attempts", "billing.tenants.acme",
+			"billing.tenants.acme.co.uk", "billing.tenants.org:42", "billing.regions.eu.maxAttempts", "billing.codes",
+			"billing.codes[0]", "billing.codes[2]", "billing.steps[0].max-attempts", "billing.steps[1].max-attempts",
+			"billing.groups.a", "billing.groups.a[0]", "billing.extras.a.b", "billing-eu.flow", "banner" })
+	void theRecordsKeysItsEntriesAndKeysOutsideItsPrefixAreFree(String key) {
+		assertThat(this.service.set(key, "1")).isEqualTo("204");
+		assertThat(this.values.all()).containsExactly(entry(key, "1"));
+	}
+
+	@Test
+	void aPrefixWithADashHasSpellingsToo() {
+		Supplier<Invoices> invoices = this.service.bind("new-invoices", Invoices.class);
+		assertThat(this.service.set("new-invoices.due-days", "5")).isEqualTo("204");
+		assertThat(this.service.set("NEW_INVOICES.DUE_DAYS", "25")).isEqualTo("204");
+		assertThat(invoices.get().dueDays()).isEqualTo(25);
+		assertThat(this.service.set("newInvoices.grace", "1")).startsWith("400");
+	}
+
+	@Test
+	void aKeyNeedsOnlyOneOfTheRecordsWhosePrefixesContainIt() {
+		this.service.bind("billing", Invoices.class);
+		this.service.bind("billing.eu", Invoices.class);
+		for (String key : List.of("billing.limit", "billing.due-days", "billing.eu.due-days")) {
+			assertThat(this.service.set(key, "1")).isEqualTo("204");
+		}
+		assertThat(this.service.set("billing.eu.grace", "1")).startsWith("400").contains("billing.eu.due-days");
+	}
+
+	@Test
+	void twoServicesThatBindOnePrefixEachTakeTheirOwnKeysAndThoseThatExist() {
+		Service other = new Service();
+		Supplier<Invoices> invoices = other.bind("billing", Invoices.class);
+		this.applications.run(5);
+		assertThat(this.service.set("billing.due-days", "7")).startsWith("400");
+		assertThat(this.service.set("billing.limit", "5")).isEqualTo("204");
+		assertThat(other.set("billing.due-days", "14")).isEqualTo("204");
+		this.applications.run(2);
+		assertThat(this.service.set("billing.due-days", "30")).isEqualTo("204");
+		this.applications.run(2);
+		assertThat(this.billing.get().limit()).isEqualTo(5);
+		assertThat(invoices.get().dueDays()).isEqualTo(30);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "billing.chargingEnabled, billing.charging-enabled",
+			"BILLING.CHARGING_ENABLED, billing.chargingenabled" })
+	void theLatestSpellingAppliesAndTheDefaultNeverDoesInBetween(String first, String second) {
+		this.service.set(first, "false");
+		List<Boolean> seen = watch(() -> this.billing.get().chargingEnabled());
+		assertThat(this.service.set(second, "false")).isEqualTo("204");
+		assertThat(this.service.set(first, "false")).isEqualTo("204");
+		assertThat(seen).containsOnly(false);
+		assertThat(this.service.set(second, "true")).isEqualTo("204");
+		assertThat(this.billing.get().chargingEnabled()).isTrue();
+		assertThat(this.service.force(first, "false")).isEqualTo("204");
+		assertThat(this.billing.get().chargingEnabled()).isFalse();
+		assertThat(this.values.all()).containsExactly(entry(first, "false"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "billing.retry.max-attempts, billing.retry.maxAttempts", "billing.tenants.a.b, billing.Tenants.a.b",
+			"billing.regions.eu.max-attempts, billing.regions.eu.maxAttempts", "billing.codes[0], billing.CODES[0]",
+			"billing.steps[0].max-attempts, billing.steps[0].max_attempts" })
+	void aNestedKeyHasSpellingsToo(String first, String second) {
+		this.service.set(first, "1");
+		assertThat(this.service.set(second, "2")).isEqualTo("204");
+		assertThat(this.values.all()).containsExactly(entry(second, "2"));
+		assertThat(this.service.endpoint.value(new String[] { first })).isEqualTo("2");
+		assertThat(this.service.remove(first)).isEqualTo("204");
+		assertThat(this.values.all()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "billing.tenants.org42, billing.tenants.Org-42", "billing.tenants.a.b, billing.tenants.a.B",
+			"billing.tenants.a.b, billing.tenants.ab",
+			"billing.regions.eu.max-attempts, billing.regions.EU.max-attempts", "billing.due-days, billing.dueDays",
+			"banner-text, bannerText" })
+	void theKeysOfAMapAndUnboundKeysStayExact(String first, String second) {
+		this.values.put(first, "1");
+		assertThat(this.service.force(second, "2")).isEqualTo("204");
+		assertThat(this.service.remove(second)).isEqualTo("204");
+		assertThat(this.service.remove(second)).startsWith("404");
+		assertThat(this.values.all()).containsExactly(entry(first, "1"));
+	}
+
+	@Test
+	void theKeysOfAMapStayExactIfAnotherRecordBindsThemAsComponents() {
+		this.service.bind("billing.tenants", Invoices.class);
+		this.service.set("billing.tenants.due-days", "1");
+		this.service.set("billing.tenants.dueDays", "2");
+		assertThat(this.billing.get().tenants()).isEqualTo(Map.of("due-days", 1, "dueDays", 2));
+	}
+
+	@Test
+	void aChangeNeverUncoversAnOverriddenSpellingAndAuditsTheValueThatApplied() {
+		Map<String, String> spellings = Map.of("billing.LIMIT", "1", "billing.Limit", "2", "billing.limit", "3");
+		spellings.forEach(this.values::put);
+		List<Integer> seen = watch(() -> this.billing.get().limit());
+		assertThat(this.service.set("billing.Limit", "4")).isEqualTo("204");
+		assertThat(seen).containsOnly(3, 4);
+
+		spellings.forEach(this.values::put);
+		seen.clear();
+		assertThat(this.service.remove("billing.limit")).isEqualTo("204");
+		assertThat(seen).containsOnly(3, 0);
+		assertThat(this.values.all()).isEmpty();
+		assertThat(this.service.audited).extracting("auditEvent.data")
+			.containsExactly(Map.of("key", "billing.Limit", "value", "4", "previousValue", "3"),
+					Map.of("key", "billing.limit", "previousValue", "3"));
+	}
+
+	@Test
+	void aChangeThatTheRateLimitInterruptsGets503AndCanBeRepeated() {
+		this.values.put("billing.limit", "1");
+		for (int i = 2; i < Values.BURST_SECONDS * 20; i++) {
+			this.values.put("banner", "text");
+		}
+		assertThat(this.service.set("billing.Limit", "2")).startsWith("503").contains("billing.limit", "Repeat");
+		assertThat(this.service.audited).hasSize(1);
+		this.applications.run(1);
+		assertThat(this.service.set("billing.Limit", "2")).isEqualTo("204");
+		assertThat(this.billing.get().limit()).isEqualTo(2);
+	}
+
+	@Test
+	void aRemovalOfNothingGets404ButBeatsAnEarlierWriteThatHasNotArrived() {
+		ClusterValues remote = new Service().context.getBean(ClusterValues.class);
+		this.applications.run(5);
+		this.applications.world().isolate(this.applications.world().node(0));
+		remote.put("billing.limit", "5");
+		this.applications.run(0.1);
+		assertThat(this.service.remove("billing.limit")).startsWith("404").contains("'billing.limit' had no value");
+		this.applications.world().healAll();
+		this.applications.run(30);
+		assertThat(remote.all()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "billing.limit", "billing.LIMIT" })
+	void aValueThatTheConstructorRejectsDoesNotReplaceAValidOne(String key) {
+		this.service.set("billing.limit", "5");
+		assertThat(this.service.set(key, "-1")).startsWith("400").contains("must not be negative");
+		assertThat(this.values.all()).containsExactly(entry("billing.limit", "5"));
+		assertThat(this.service.force(key, "-1")).isEqualTo("204");
+		assertThat(this.service.set(key, "6")).isEqualTo("204");
+		assertThat(this.billing.get().limit()).isEqualTo(6);
+	}
+
+	@Test
+	void aValidValueCanBeReplacedByOneThatIsValidOnlyWithAWaitingKey() {
+		Supplier<Discount> discount = this.service.bind("discount", Discount.class);
+		this.service.set("discount.enabled", "false");
+		assertThat(this.service.set("discount.duration", "1h")).isEqualTo("204");
+		assertThat(this.service.set("discount.enabled", "true")).isEqualTo("204");
+		assertThat(discount.get()).isEqualTo(new Discount(true, Duration.ofHours(1)));
+	}
+
+	/** Returns a list that gets a setting after each change of a value. */
+	private <T> List<T> watch(Supplier<T> setting) {
+		List<T> seen = new CopyOnWriteArrayList<>();
+		TestNode.node(this.service.context).services().deriveFromValues(() -> seen.add(setting.get()));
+		return seen;
+	}
+
+	private final class Service {
+
+		final ConfigurableApplicationContext context = BoundValueChangesTests.this.applications.start(Typed.class);
+
+		final List<Object> audited = new ArrayList<>();
+
+		final ClusterValuesEndpoint endpoint = new ClusterValuesEndpoint(TestNode.node(this.context),
+				this.context.getBean(ClusterTypedValues.class), new BoundKeys(List.of()), this.audited::add);
+
+		<T extends Record> Supplier<T> bind(String prefix, Class<T> type) {
+			return this.context.getBean(TypedValues.class).bind(prefix, type);
+		}
+
+		String set(String key, String value) {
+			return describe(this.endpoint.put(SecurityContext.NONE, new String[] { key }, value, null, null));
+		}
+
+		String force(String key, String value) {
+			return describe(this.endpoint.put(SecurityContext.NONE, new String[] { key }, value, null, true));
+		}
+
+		String remove(String key) {
+			return describe(this.endpoint.remove(SecurityContext.NONE, new String[] { key }, null));
+		}
+
+		private static String describe(WebEndpointResponse<Object> answer) {
+			return answer.getStatus() + ((answer.getBody() instanceof Map<?, ?> body) ? " " + body.get("problem") : "");
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
+	static class Typed {
+
+	}
+
+	record Billing(@DefaultValue("true") boolean chargingEnabled, int limit, Retry retry, Map<String, Integer> tenants,
+			Map<String, Retry> regions, List<String> codes, List<Retry> steps, Map<String, List<String>> groups,
+			Map<String, Object> extras) {
+
+		Billing {
+			Assert.isTrue(limit >= 0, "the limit must not be negative");
+		}
+
+	}
+
+	record Retry(int maxAttempts) {
+	}
+
+	record Invoices(int dueDays) {
+	}
+
+	record Discount(boolean enabled, Duration duration) {
+
+		Discount {
+			Assert.isTrue(enabled == (duration != null), "only an enabled discount has a duration");
+		}
+
+	}
+
+}
