@@ -3,6 +3,7 @@ package io.gossip.boot.values;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 
 import io.gossip.boot.seeds.MariaDbServer;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +18,7 @@ class MariaDbValuesIT extends ValuesServerContract {
 
 	@BeforeAll
 	static void startServer(@TempDir Path folder) throws IOException, SQLException {
-		server = new MariaDbServer(folder);
+		server = MariaDbServer.withAccounts(folder);
 	}
 
 	@AfterAll
@@ -38,6 +39,21 @@ class MariaDbValuesIT extends ValuesServerContract {
 	@Override
 	String readOnlyUrl() {
 		return url() + "&initSql=SET SESSION TRANSACTION READ ONLY";
+	}
+
+	@Override
+	String loginLock() {
+		return "ALTER USER app ACCOUNT LOCK";
+	}
+
+	@Override
+	String connectionLock() {
+		return "REVOKE ALL ON gossip_values FROM app";
+	}
+
+	@Override
+	List<String> unlocks() {
+		return List.of("ALTER USER app ACCOUNT UNLOCK", "GRANT ALL ON gossip_values TO app");
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.gossip.boot.values;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -48,6 +49,22 @@ class PostgresValuesIT extends ValuesServerContract {
 	@Override
 	String readOnlyUrl() {
 		return url() + "&options=-c%20default_transaction_read_only=on";
+	}
+
+	@Override
+	String loginLock() {
+		return "ALTER USER app NOLOGIN";
+	}
+
+	/** Its SQL state is the same as that of a missing permission for a table. */
+	@Override
+	String connectionLock() {
+		return "REVOKE CONNECT ON DATABASE postgres FROM PUBLIC";
+	}
+
+	@Override
+	List<String> unlocks() {
+		return List.of("ALTER USER app LOGIN", "GRANT CONNECT ON DATABASE postgres TO PUBLIC");
 	}
 
 	@Test

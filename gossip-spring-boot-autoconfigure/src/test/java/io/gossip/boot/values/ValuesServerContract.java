@@ -2,9 +2,18 @@ package io.gossip.boot.values;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.TemporaryHome;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -12,9 +21,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Adds what must hold while a database server refuses writes or somebody locks the table.
+ * Adds what must hold while a database server refuses a user or a write, or somebody
+ * locks the table.
  */
 abstract class ValuesServerContract extends JdbcValuesContract {
+
+	private static final Duration OFTEN = Duration.ofMillis(100);
 
 	/** Returns a statement that keeps readers out of the table until the session ends. */
 	abstract String tableLock();
@@ -22,14 +34,135 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 	/** Returns a URL whose sessions may only read. */
 	abstract String readOnlyUrl();
 
+	/** Returns a statement after which the user {@code app} may not log in. */
+	abstract String loginLock();
+
+	/** Returns a statement after which the user {@code app} may not use the database. */
+	abstract String connectionLock();
+
+	/** Returns the statements that undo both. */
+	abstract List<String> unlocks();
+
+	@AfterEach
+	void dropTheUser() throws SQLException {
+		cleanUp();
+		execute("DROP USER IF EXISTS app");
+	}
+
+	/** Locks the table until the session is closed. */
+	private Connection lockTable() throws SQLException {
+		Connection operator = DriverManager.getConnection(url());
+		try (Statement statement = operator.createStatement()) {
+			operator.setAutoCommit(false);
+			statement.execute(tableLock());
+		}
+		return operator;
+	}
+
+	/** Returns the times for which the job runs. */
+	private static List<Instant> schedule(ConfigurableApplicationContext context, String job, Duration rate) {
+		List<Instant> runs = new CopyOnWriteArrayList<>();
+		TestNode.cluster(context).jobs().scheduleAtFixedRate(job, rate, runs::add);
+		return runs;
+	}
+
+	private static void awaitRun(List<Instant> runs) {
+		TestNode.await("a run", () -> !runs.isEmpty());
+	}
+
+	/** Leaves a table with the pause of the job {@code sweep}, and a user for it. */
+	private void pauseAndStop() throws SQLException {
+		ConfigurableApplicationContext context = start();
+		schedule(context, "sweep", OFTEN);
+		TestNode.await("the save", () -> TestNode.cluster(context).jobs().pause("sweep").problem() == null);
+		stopAll();
+		execute("CREATE USER app");
+		execute("GRANT ALL ON gossip_values TO app");
+	}
+
+	private ConfigurableApplicationContext startAsUser() {
+		return start("--test.url=" + url().replace("user=test", "user=app"), "--gossip.join.timeout=100ms");
+	}
+
 	@Test
+	void aMissingPermissionToReadEndsTheWaitOfTheJobs() throws SQLException {
+		pauseAndStop();
+		execute("REVOKE SELECT ON gossip_values FROM app");
+		ConfigurableApplicationContext context = startAsUser();
+		awaitRun(schedule(context, "sweep", OFTEN));
+		awaitWarning(context, "denied");
+	}
+
+	@Test
+	void jobsWaitWhileTheLoginIsRefused() throws SQLException {
+		assertThatJobsWaitDuring(loginLock());
+	}
+
+	@Test
+	void jobsWaitWhileTheConnectionToTheDatabaseIsRefused() throws SQLException {
+		assertThatJobsWaitDuring(connectionLock());
+	}
+
+	private void assertThatJobsWaitDuring(String maintenance) throws SQLException {
+		pauseAndStop();
+		execute(maintenance);
+		ConfigurableApplicationContext context = startAsUser();
+		List<Instant> paused = schedule(context, "sweep", OFTEN);
+		List<Instant> other = schedule(context, "report", OFTEN);
+		awaitWarning(context, "cannot read the cluster values");
+		// A later instance without a table shows that the jobs have had time to begin.
+		awaitRun(schedule(start(MEMORY), "report", OFTEN));
+		List<Instant> duringMaintenance = List.copyOf(other);
+		for (String unlock : unlocks()) {
+			execute(unlock);
+		}
+		awaitRun(other);
+		assertThat(duringMaintenance).isEmpty();
+		assertThat(paused).isEmpty();
+	}
+
+	@Test
+	@SuppressWarnings("try") // the block only holds the lock
+	void aRareJobRunsWhileTheTableIsLockedAndItsRecordIsSavedAfterwards() throws SQLException {
+		ConfigurableApplicationContext context = start();
+		save(context, "sms", "on");
+		try (Connection operator = lockTable()) {
+			awaitRun(schedule(context, "invoices", Duration.ofDays(1)));
+		}
+		TestNode.await("the record", () -> rows() == 2);
+	}
+
+	/**
+	 * The application holds all connections, so that no timeout ends the table's save.
+	 */
+	@Test
+	@SuppressWarnings("try") // the block only holds the connections
+	void aHangingDatabaseHoldsBackNeitherARareJobNorTheCopyInAStateDirectory() throws SQLException {
+		String directory = "--gossip.node.state-directory=" + TemporaryHome.path().resolve("state");
+		ConfigurableApplicationContext context = start(directory);
+		save(context, "sms", "on");
+		HikariDataSource pool = context.getBean(HikariDataSource.class);
+		pool.getHikariConfigMXBean().setConnectionTimeout(Duration.ofHours(1).toMillis());
+		try (Connection one = pool.getConnection(); Connection two = pool.getConnection()) {
+			values(context).put("mail", "off");
+			TestNode.await("the hanging save", () -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0);
+			values(context).put("sms", "off");
+			awaitRun(schedule(context, "invoices", Duration.ofDays(1)));
+			TestNode.await("the copy", () -> {
+				try (ConfigurableApplicationContext reader = start(directory, "--gossip.values.store=file")) {
+					return whenReady(reader).equals(Map.of("sms", "off", "mail", "off"));
+				}
+			});
+			assertThat(rows()).isOne();
+		}
+	}
+
+	@Test
+	@SuppressWarnings("try") // the block only holds the lock
 	void aLockedTableBlocksNoChangeAndGetsItAfterwards() throws Exception {
 		ConfigurableApplicationContext context = start();
 		save(context, "sms", "on");
-		try (Connection operator = DriverManager.getConnection(url());
-				Statement statement = operator.createStatement()) {
-			operator.setAutoCommit(false);
-			statement.execute(tableLock());
+		try (Connection operator = lockTable()) {
 			assertThat(change(context, "sms", "off")).contains("has not finished within 2 s");
 			assertThat(values(context).get("sms")).contains("off");
 			awaitWarning(context, "holds a lock");
