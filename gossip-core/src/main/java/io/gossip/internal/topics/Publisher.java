@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
+import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
@@ -388,14 +389,15 @@ final class Publisher {
 		Control summary = new Control.Summary(this.startId, this.version, this.scheduler.nanoTime(), this.isLeaving,
 				numbers);
 		var unused = this.messenger.send(member, null, summary.encode())
-			.exceptionally((failure) -> giveUpIfLeaving(member.id()));
+			.exceptionally((failure) -> giveUpIfLeaving(member.id(), failure));
 	}
 
 	/**
 	 * A member that cannot be reached reports the leave as a loss, so it can go ahead.
+	 * One whose connection is merely full gets the next summary.
 	 */
-	private @Nullable Void giveUpIfLeaving(NodeId member) {
-		if (this.isLeaving) {
+	private @Nullable Void giveUpIfLeaving(NodeId member, Throwable failure) {
+		if (this.isLeaving && !(failure instanceof GossipException.LimitReached)) {
 			this.unconfirmed.remove(member);
 			finishIfConfirmed();
 		}

@@ -31,6 +31,9 @@ enum CloseReason {
 	/** This process could not create a socket. */
 	NO_SOCKET(DropReason.NO_FILE_DESCRIPTOR, UnreachableReason.OVERLOAD),
 
+	/** This process has no direct memory for the frames, whose senders repeat them. */
+	NO_MEMORY(DropReason.SEND_QUEUE_FULL, UnreachableReason.OVERLOAD),
+
 	/** The socket of the peer was closed or reset without notice. */
 	HUNG_UP(null, UnreachableReason.CLOSED),
 

@@ -88,7 +88,14 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
 			return;
 		}
-		ByteBuf payload = this.channel.alloc().directBuffer(length);
+		ByteBuf payload;
+		try {
+			payload = this.channel.alloc().directBuffer(length);
+		}
+		catch (OutOfMemoryError ex) {
+			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
+			return;
+		}
 		payload.writeBytes(buffer, offset, length);
 		InetSocketAddress recipient = this.local.addresses().toSocketAddress(to);
 		// With a void promise, Netty reports a failure to exceptionCaught().

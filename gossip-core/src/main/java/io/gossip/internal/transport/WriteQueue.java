@@ -126,7 +126,16 @@ final class WriteQueue {
 	private void writeBatch(Channel open) {
 		int mostBytes = this.unsentBytes - this.channelBytes + this.waiting.size() * this.overheadBytes;
 		int room = Math.min(this.endpoint.roomInChannel(this.channelBytes), mostBytes);
-		ByteBuf batch = open.alloc().ioBuffer(room, room);
+		ByteBuf batch;
+		try {
+			batch = open.alloc().ioBuffer(room, room);
+		}
+		catch (OutOfMemoryError ex) {
+			// The application shares the direct memory, and may need all of it for a
+			// moment.
+			this.connection.end(CloseReason.NO_MEMORY);
+			return;
+		}
 		List<Frame> finished = new ArrayList<>();
 		while (batch.isWritable() && !this.waiting.isEmpty()) {
 			if (this.isFirstBegun || beginFirst()) {

@@ -1,14 +1,17 @@
 package io.gossip.internal.transport;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.Codec;
 import io.gossip.MessagesMissed;
+import io.gossip.NodePhase;
 import io.gossip.Topic;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
@@ -16,6 +19,7 @@ import io.gossip.node.GossipNode;
 import io.gossip.testing.ChildProcess;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,6 +86,54 @@ class DirectMemoryIT {
 				assertThat(publisher.output()).doesNotContain("OutOf");
 			}
 		}
+	}
+
+	@Test
+	void aMomentWithoutDirectMemoryBreaksNothingAndLosesNoMessage() {
+		AtomicInteger heard = new AtomicInteger();
+		try (TestNodes nodes = new TestNodes()) {
+			GossipNode subscriber = nodes.started(config("subscriber", true));
+			subscriber.cluster().topic("prices", Codec.bytes()).subscribe((message) -> heard.incrementAndGet());
+			try (ChildProcess publisher = ChildProcess
+				.java("-XX:MaxDirectMemorySize=10M", "-Dio.netty.allocator.type=unpooled", Greedy.class.getName(),
+						TestNodes.addressOf(subscriber).toString())
+				.start()) {
+				publisher.awaitOutput("Phase: ");
+				eventually("all messages", () -> heard.get() == 20 || publisher.output().contains("BROKEN"));
+				assertThat(publisher.output()).contains("Phase: JOINED");
+				assertThat(heard).hasValue(20);
+			}
+		}
+	}
+
+	/** Takes all direct memory, and publishes until a connection has run out of it. */
+	static class Greedy {
+
+		public static void main(String[] arguments) throws Exception {
+			GossipNode node = GossipNode.builder()
+				.config(config("publisher", true).build())
+				.seeds(arguments[0])
+				.start();
+			Topic<byte[]> topic = node.cluster().topic("prices", Codec.bytes());
+			List<ByteBuffer> taken = new ArrayList<>();
+			for (int bytes : new int[] { 1 << 16, 16 }) {
+				try {
+					while (true) {
+						taken.add(ByteBuffer.allocateDirect(bytes));
+					}
+				}
+				catch (OutOfMemoryError ex) {
+					// Smaller buffers take the rest.
+				}
+			}
+			IntStream.range(0, 20).forEach((i) -> topic.publishAsync(new byte[30_000]));
+			eventually("the lack of memory", () -> node.phase() != NodePhase.JOINED
+					|| node.diagnostics().status().drops().getOrDefault("send-queue-full", 0L) > 3);
+			taken.clear();
+			System.out.println("Phase: " + node.phase());
+			Thread.currentThread().join();
+		}
+
 	}
 
 }
