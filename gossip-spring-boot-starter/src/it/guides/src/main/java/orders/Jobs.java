@@ -33,8 +33,6 @@ class Jobs {
 
 	// docs: void report(Instant
 
-	// docs: void sweep()
-
 	void reportNow(ClusterJobs jobs) {
 		// docs: jobs.runNow(
 	}

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -14,6 +16,7 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import io.gossip.ClusterJobs;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -43,16 +48,19 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.FileSystemUtils;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests the recipe "A job that must not run twice" and its limits. The replicas that
- * suffer a fault are processes with plain JDBC, whereas the one in this JVM uses JPA.
+ * Tests the recipes "Set a timeout" and "A job that must not run twice", and their limits.
+ * The replicas that suffer a fault are processes with plain JDBC, whereas the one in this
+ * JVM uses JPA.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobClaimTests {
@@ -60,6 +68,10 @@ class JobClaimTests {
 	private static final List<String> JOBS = List.of("billing", "reminders", "unclaimed", "careless");
 
 	private static final Instant TIME = Instant.parse("2026-03-01T02:00:00Z");
+
+	private static final String LEAP_DAYS = "0 0 0 29 2 *";
+
+	private static final Instant LEAP_DAY = Instant.parse("2024-02-29T00:00:00+01:00");
 
 	private static Path folder;
 
@@ -73,7 +85,7 @@ class JobClaimTests {
 
 	private ChildProcess owner;
 
-	private GossipNode successor;
+	private ConfigurableApplicationContext successor;
 
 	@BeforeAll
 	static void startPostgres() throws IOException {
@@ -167,12 +179,86 @@ class JobClaimTests {
 	}
 
 	@Test
+	void theDatabaseFreesTheClaimOfASilentOwnerAndOtherTransactionsGetNoSuchTimeout() {
+		ConfigurableApplicationContext context = run("--cron=-", "--spring.datasource.hikari.maximum-pool-size=2");
+		JobRuns runs = context.getBean(JobRuns.class);
+		JdbcClient pool = context.getBean(JdbcClient.class);
+		Supplier<String> timeout = () -> pool.sql("SHOW idle_in_transaction_session_timeout").query(String.class).single();
+		runs.claimAndCommit("reminders", TIME);
+		assertThat(timeout.get()).isEqualTo("0");
+		List<Object> seen = new ArrayList<>();
+		assertThatRuntimeException()
+			.isThrownBy(() -> context.getBean(TransactionTemplate.class).executeWithoutResult((silent) -> {
+				seen.add(runs.claim("billing", TIME));
+				seen.add(timeout.get());
+				pool.sql("SET LOCAL idle_in_transaction_session_timeout = '200ms'").update();
+				// This waits for the row on another connection, as a successor does.
+				seen.add(runs.claimAndCommit("billing", TIME));
+			}));
+		assertThat(seen).containsExactly(true, "5min", true);
+	}
+
+	@Test
+	void whereTheDriverIgnoresTheInterruptOnlyTheTransactionsTimeoutRollsBack(CapturedOutput log) throws SQLException {
+		try (Connection locks = lockTheSweeps()) {
+			awaitOutcome(run("--cron=-", "--spring.profiles.active=sweeps"), "unbounded", Outcome.FAILED);
+			await().untilAsserted(() -> assertThat(log).contains("sweep has not committed."));
+			locks.createStatement().execute("SELECT pg_advisory_unlock(hashtext('unbounded'))");
+			await().untilAsserted(() -> assertThat(log).contains("unbounded has committed."));
+			assertThat(effects()).containsExactly("unbounded begin");
+		}
+	}
+
+	@Test
+	@EnabledForJreRange(min = JRE.JAVA_21)
+	void onAVirtualThreadTheInterruptEndsTheDriversRead(CapturedOutput log) throws SQLException {
+		try (Connection locks = lockTheSweeps()) {
+			run("--cron=-", "--spring.profiles.active=sweeps", "--spring.threads.virtual.enabled=true");
+			await().untilAsserted(() -> assertThat(log).contains("unbounded has not committed.", "Closed by interrupt"));
+		}
+	}
+
+	@Test
+	void aRunThatLosesItsConnectionIsRetriedDespiteAPauseAndTakesEffectOnceForItsTime(CapturedOutput log) {
+		// A saved pause would reach the other tests.
+		ConfigurableApplicationContext context = run("--cron=-", "--retried.cron=" + LEAP_DAYS, "--held=true",
+				"--gossip.values.store=memory");
+		ClusterJobs jobs = context.getBean(ClusterJobs.class);
+		String attempt = "begin of invoices for " + LEAP_DAY.toEpochMilli();
+		await().ignoreExceptions().untilAsserted(() -> jobs.runNow("invoices", LEAP_DAY));
+		await().untilAsserted(() -> assertThat(log).contains(attempt));
+		jobs.pause("invoices");
+		this.jdbc.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE state = 'idle in transaction'")
+			.query()
+			.listOfRows();
+		context.getBean(Work.class).release();
+		await().untilAsserted(() -> assertThat(effects()).containsExactly("invoices begin", "invoices end"));
+		assertThat(StringUtils.countOccurrencesOf(log.getOut(), attempt)).isEqualTo(2);
+	}
+
+	@Test
+	void onlyWithoutExcludesARunIsRetriedAfterItsTimeoutAndCommits(CapturedOutput log) {
+		ConfigurableApplicationContext context = run("--cron=-", "--retried.cron=" + LEAP_DAYS, "--retried.timeout=3s",
+				"--held=true");
+		for (String job : List.of("invoices", "stubborn")) {
+			await().ignoreExceptions().untilAsserted(() -> context.getBean(ClusterJobs.class).runNow(job));
+		}
+		await("the control's retry").until(() -> StringUtils.countOccurrencesOf(log.getOut(), "begin of stubborn") == 2);
+		await("the end of the guide's job").until(() -> Thread.getAllStackTraces()
+			.values()
+			.stream()
+			.noneMatch((stack) -> Arrays.toString(stack).contains("InvoiceJob")));
+		context.getBean(Work.class).release();
+		await().untilAsserted(() -> assertThat(effects()).containsExactly("stubborn begin", "stubborn end"));
+		assertThat(log.getOut()).containsOnlyOnce("begin of invoices");
+	}
+
+	@Test
 	void withoutRollbackForAnInterruptCommitsHalfARun() {
 		Jobs jobs = run("--cron=-", "--held=true").getBean(Jobs.class);
 		interrupt(() -> jobs.bill(TIME));
 		interrupt(() -> jobs.withoutRollbackFor(TIME));
-		assertThat(this.jdbc.sql("SELECT job || ' ' || step FROM effects").query(String.class).list())
-			.containsExactly("careless begin");
+		assertThat(effects()).containsExactly("careless begin");
 	}
 
 	@Test
@@ -279,21 +365,21 @@ class JobClaimTests {
 		this.owner = launch("--held=true");
 		String seed = this.owner.awaitOutput(Pattern.compile("Seed: (.*);")).group(1);
 		JOBS.forEach(this::heldTime);
-		this.successor = run("--cron=0 0 0 29 2 *", "--gossip.seeds=" + seed).getBean(GossipNode.class);
-		JOBS.forEach((job) -> awaitOutcome(job, Outcome.RUNNING));
+		this.successor = run("--cron=" + LEAP_DAYS, "--gossip.seeds=" + seed);
+		JOBS.forEach((job) -> awaitOutcome(this.successor, job, Outcome.RUNNING));
 	}
 
 	private void freezeTheOwner() {
 		this.owner.freeze();
-		awaitOutcome("unclaimed", Outcome.SUCCEEDED);
-		awaitOutcome("reminders", Outcome.SUCCEEDED);
+		awaitOutcome(this.successor, "unclaimed", Outcome.SUCCEEDED);
+		awaitOutcome(this.successor, "reminders", Outcome.SUCCEEDED);
 		await("both transactional jobs wait for their rows").until(
 				() -> this.jdbc.sql("SELECT count(*) FROM pg_locks WHERE NOT granted").query(Integer.class).single() == 2);
 		assertThat(steps("billing")).isEmpty();
 	}
 
 	private void assertThatOnlyTheControlRepeatsAnEffect() {
-		JOBS.forEach((job) -> awaitOutcome(job, Outcome.SUCCEEDED));
+		JOBS.forEach((job) -> awaitOutcome(this.successor, job, Outcome.SUCCEEDED));
 		assertThat(steps("billing")).containsExactly("begin", "end");
 		assertThat(steps("reminders")).containsExactly("begin");
 		assertThat(steps("unclaimed")).containsExactly("begin", "begin", "end");
@@ -308,8 +394,17 @@ class JobClaimTests {
 		assertThat(failure).succeedsWithin(Duration.ofMinutes(2)).isInstanceOf(InterruptedException.class);
 	}
 
-	private void awaitOutcome(String name, Outcome outcome) {
-		await(name + " " + outcome).until(() -> this.successor.diagnostics()
+	/** Makes both jobs of {@link Sweeps} wait until the connection is closed. */
+	private static Connection lockTheSweeps() throws SQLException {
+		Connection connection = database.getConnection();
+		connection.createStatement()
+			.execute("SELECT pg_advisory_lock(hashtext('sweep')), pg_advisory_lock(hashtext('unbounded'))");
+		return connection;
+	}
+
+	private static void awaitOutcome(ConfigurableApplicationContext replica, String name, Outcome outcome) {
+		await(name + " " + outcome).until(() -> replica.getBean(GossipNode.class)
+			.diagnostics()
 			.jobs()
 			.stream()
 			.anyMatch((job) -> job.name().equals(name) && job.lastRun() != null && job.lastRun().outcome() == outcome));
@@ -325,6 +420,10 @@ class JobClaimTests {
 			.params(job, heldTime(job))
 			.query(String.class)
 			.list();
+	}
+
+	private List<String> effects() {
+		return this.jdbc.sql("SELECT job || ' ' || step FROM effects ORDER BY job, step").query(String.class).list();
 	}
 
 	private List<Integer> runsByTime(String job) {
