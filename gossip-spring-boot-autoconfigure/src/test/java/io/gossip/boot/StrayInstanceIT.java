@@ -64,6 +64,8 @@ class StrayInstanceIT {
 
 	private static final String DEPLOYED = "--spring.main.cloud-platform=kubernetes";
 
+	private static final String LONG_JOIN_ATTEMPTS = "--gossip.advanced.join.attempt-timeout=1m";
+
 	private static final AtomicInteger RUNS = new AtomicInteger();
 
 	private static ConfigurableApplicationContext run(Class<?> source, String... arguments) {
@@ -195,6 +197,44 @@ class StrayInstanceIT {
 						() -> Assertions.catchThrowable(() -> starting.awaitJoined(Duration.ZERO)) == null);
 			}
 		}
+	}
+
+	/**
+	 * The seeds are asked in random order, so half of the starts meet the sibling first.
+	 */
+	@ParameterizedTest
+	@ValueSource(classes = { Plain.class, WithEarlyStart.class })
+	void anInstanceThatMeetsAStartingSiblingFirstStillAsksTheOldSeed(Class<?> source) {
+		try (ConfigurableApplicationContext old = run(Plain.class, KEY)) {
+			for (int i = 0; i < 6; i++) {
+				try (ConfigurableApplicationContext sibling = starting(OTHER_KEY)) {
+					String seeds = TestNode.seed(old) + "," + TestNode.cluster(sibling).localMember().address();
+					Throwable failure = Assertions
+						.catchThrowable(() -> run(source, OTHER_KEY, seeds, LONG_JOIN_ATTEMPTS).close());
+					// It would wait for the refused instance to confirm its leave.
+					TestNode.node(sibling).halt();
+					assertThat(failure).hasRootCauseInstanceOf(GossipException.NotTrusted.class);
+				}
+			}
+		}
+	}
+
+	/** A tenth of the attempt timeout would outlast the join timeout. */
+	@Test
+	void aColdStartWaitsNeitherForASeedThatIsDownNorForOneThatIsStarting() {
+		try (ConfigurableApplicationContext first = starting(KEY);
+				ConfigurableApplicationContext second = starting(KEY);
+				ConfigurableApplicationContext instance = run(Plain.class, KEY,
+						TestNode.seed(first) + ",127.0.0.1:1," + TestNode.cluster(second).localMember().address(),
+						"--gossip.advanced.join.attempt-timeout=10m", "--gossip.join.required=true")) {
+			TestNode.awaitAlive(instance, 3);
+		}
+	}
+
+	private static ConfigurableApplicationContext starting(String key) {
+		ConfigurableApplicationContext instance = run(Plain.class, key);
+		TestNode.node(instance).services().putLibraryMetadata(ServiceMetadata.NOT_READY, "starting");
+		return instance;
 	}
 
 	@Test

@@ -240,6 +240,9 @@ final class EngineDriver implements Inbound, Effects {
 	@Override
 	public void onUnreachable(Address to, UnreachableReason why) {
 		input((running, nowNanos) -> running.onUnreachable(nowNanos, to, why));
+		if (why == UnreachableReason.REFUSED) {
+			this.listener.onConnectionRefused(to);
+		}
 	}
 
 	@Override
@@ -360,6 +363,8 @@ final class EngineDriver implements Inbound, Effects {
 
 		/** See {@link Effects#lookUpSeeds()}. */
 		void lookUpSeeds();
+
+		void onConnectionRefused(Address by);
 
 		/** Handles an internal error, and must close the driver. */
 		void onFailure(Throwable failure);

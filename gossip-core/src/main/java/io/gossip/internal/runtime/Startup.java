@@ -1,16 +1,20 @@
 package io.gossip.internal.runtime;
 
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
@@ -43,6 +47,9 @@ final class Startup implements RunListener {
 	 */
 	private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/** The {@link #unheard} seeds have the attempt timeout divided by this. */
+	private static final int UNHEARD_TIMEOUT_DIVISOR = 10;
+
 	private final GossipConfig config;
 
 	private final Scheduler scheduler;
@@ -70,6 +77,12 @@ final class Startup implements RunListener {
 	private final CompletableFuture<Void> joined;
 
 	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
+
+	/**
+	 * The seeds that may still refuse a node which has joined only starting members. The
+	 * engine pings them right after the join.
+	 */
+	private final Set<Address> unheard = new HashSet<>();
 
 	private volatile Search search = Search.FIRST_LOOKUP;
 
@@ -229,6 +242,10 @@ final class Startup implements RunListener {
 		else if (finding instanceof Finding.Rejected rejected && isMismatch(rejected)) {
 			this.mismatch = rejected.problem();
 			this.refusal = this.mismatch;
+			if (!this.unheard.isEmpty()) {
+				this.joined.obtrudeException(new GossipException.NotTrusted(rejected.problem()));
+				endAttempt();
+			}
 		}
 		else if (finding instanceof Finding.Refuted) {
 			// A firewall or a route may have changed since the check at the join.
@@ -356,6 +373,27 @@ final class Startup implements RunListener {
 		if (view.size() > 1 && (previous.size() <= 1 || this.joined.isCompletedExceptionally())) {
 			reviewRejection();
 		}
+		if (!this.unheard.isEmpty()) {
+			reviewUnheard();
+		}
+	}
+
+	void onConnectionRefused(Address by) {
+		if (this.unheard.remove(by)) {
+			reviewUnheard();
+		}
+	}
+
+	private void reviewUnheard() {
+		this.state.view().members().forEach((member) -> this.unheard.remove(member.address()));
+		if (this.unheard.isEmpty() || isAdmitted()) {
+			endAttempt();
+		}
+	}
+
+	private void endAttempt() {
+		this.unheard.clear();
+		this.attempted.complete(null);
 	}
 
 	@Override
@@ -392,8 +430,19 @@ final class Startup implements RunListener {
 		else {
 			this.joined.complete(null);
 			reviewRejection();
+			awaitUnheardSeeds();
 		}
-		this.attempted.complete(null);
+		reviewUnheard();
+	}
+
+	/** New instances with the same wrong key may meet before they ask an old one. */
+	private void awaitUnheardSeeds() {
+		if (this.state.view().size() > 1 && !isAdmitted() && !this.attempted.isDone()) {
+			this.unheard.addAll(this.seeds.others());
+			this.scheduler.schedule(
+					this.config.get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT).toNanos() / UNHEARD_TIMEOUT_DIVISOR,
+					this::endAttempt);
+		}
 	}
 
 	/** Fails all waits for a join that will not happen. Any thread may call this. */

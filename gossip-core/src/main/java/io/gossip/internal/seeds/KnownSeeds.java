@@ -28,9 +28,15 @@ public record KnownSeeds(SeedResolver.@Nullable Seeds found, List<Address> own) 
 		return this.found != null && this.found.required().contains(address);
 	}
 
+	/** Returns the required seeds that are not known to lead back to this node. */
+	public List<Address> others() {
+		return (this.found != null) ? this.found.required().stream().filter((seed) -> !this.own.contains(seed)).toList()
+				: List.of();
+	}
+
 	/** Returns whether there is, or may be, a seed other than this node. */
 	public boolean hasOthers() {
-		return this.found == null || !this.found.problems().isEmpty() || !this.own.containsAll(this.found.required());
+		return this.found == null || !this.found.problems().isEmpty() || !others().isEmpty();
 	}
 
 	/** Returns whether DNS may still bring further addresses. */
