@@ -34,8 +34,13 @@ public interface Topic<T> {
 
 	/**
 	 * Sends a message to all other members. <b>This node's own subscribers do not receive
-	 * it.</b> The method returns once the message is in this node's history, and never
-	 * waits for a subscriber.
+	 * it.</b> A message whose call has returned is published, also if the node then
+	 * leaves, unless it crashes or is halted.
+	 *
+	 * <p>
+	 * The method usually returns at once. In a burst, it waits for a subscriber that is
+	 * more than about 2 MB behind, but for at most a second, after which that subscriber
+	 * may lose messages. {@link #publishAsync} never waits for one.
 	 *
 	 * <p>
 	 * With up to 64 other members, each of them gets the message over TCP. In a larger
@@ -49,10 +54,11 @@ public interface Topic<T> {
 	void publish(T payload);
 
 	/**
-	 * Like {@link #publish}, but without blocking. Up to 4 MB of a topic may wait for
-	 * this node, where each message counts 400 bytes extra. Beyond that, the message is
-	 * not sent and the stage fails with a {@link GossipException.LimitReached}, so a bulk
-	 * publisher must wait for earlier stages.
+	 * Like {@link #publish}, but without blocking, and without regard for slow
+	 * subscribers. Up to 4 MB of a topic may wait for this node, where each message
+	 * counts 400 bytes extra. Beyond that, the message is not sent and the stage fails
+	 * with a {@link GossipException.LimitReached}, so a bulk publisher must wait for
+	 * earlier stages.
 	 * @throws IllegalArgumentException if the payload is too large
 	 */
 	CompletionStage<Void> publishAsync(T payload);

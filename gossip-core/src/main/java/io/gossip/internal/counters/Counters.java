@@ -41,6 +41,10 @@ public final class Counters {
 		add(this.counts, counter, 1);
 	}
 
+	public void count(Counter counter, int times) {
+		add(this.counts, counter, times);
+	}
+
 	public long get(Counter counter) {
 		return this.counts.get(counter.ordinal());
 	}

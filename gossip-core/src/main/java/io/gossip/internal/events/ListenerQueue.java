@@ -98,7 +98,10 @@ public abstract class ListenerQueue<E> {
 
 	private void deliverSoon() {
 		if (this.isDraining) {
-			warnIfBlocked();
+			// The check repeats itself for as long as events wait.
+			if (this.queue.size() == 1) {
+				warnIfBlocked();
+			}
 		}
 		else if (!this.isHeld) {
 			this.isDraining = true;
@@ -119,7 +122,9 @@ public abstract class ListenerQueue<E> {
 		this.takenNanos = this.callbacks.nanoTime();
 		if (event != null) {
 			taken(event);
-			warnIfBlocked();
+			if (!this.queue.isEmpty()) {
+				this.check.request();
+			}
 		}
 		else if (this.isBlocked) {
 			this.isBlocked = false;

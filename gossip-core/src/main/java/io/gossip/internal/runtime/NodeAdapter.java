@@ -9,6 +9,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.gauges.NodeGauges;
 import io.gossip.internal.protocol.gauges.SharedReadings;
@@ -68,6 +69,12 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 		// A task of its own, because topics also send in the middle of a step.
 		return this.node.components.calls()
 			.submit((written) -> run.driver.send("send to " + receiver, receiver.id(), body, written));
+	}
+
+	@Override
+	public void countBatched(int sent, int received) {
+		this.node.components.counters().count(Counter.MESSAGES_SENT, sent);
+		this.node.components.counters().count(Counter.MESSAGES_RECEIVED, received);
 	}
 
 	@Override

@@ -23,7 +23,7 @@ public final class CoalescingTask {
 	}
 
 	public void request() {
-		if (this.isDue.compareAndSet(false, true)) {
+		if (!this.isDue.get() && this.isDue.compareAndSet(false, true)) {
 			this.executor.execute(() -> {
 				this.isDue.set(false);
 				this.task.run();

@@ -32,6 +32,7 @@ sealed interface Control {
 				case 4 -> new Receipt(in.readInt(), in.readLong(), in.readBoolean());
 				case 5 -> new Rewind(readTopic(in), in.readInt(), in.readLong());
 				case 6 -> new Skip(in.readInt(), in.readLong());
+				case 7 -> new Positions(in.readInt(), readNumbers(in));
 				default -> null;
 			};
 		}
@@ -42,6 +43,22 @@ sealed interface Control {
 
 	private static String readTopic(DataInput in) throws IOException {
 		return DataStreams.readText(in, "topic", MessageBody::isTopic);
+	}
+
+	private static void writeNumbers(DataOutput out, Map<String, Long> numbers) throws IOException {
+		out.writeShort(numbers.size());
+		for (Map.Entry<String, Long> entry : numbers.entrySet()) {
+			out.writeUTF(entry.getKey());
+			out.writeLong(entry.getValue());
+		}
+	}
+
+	private static Map<String, Long> readNumbers(DataInput in) throws IOException {
+		Map<String, Long> numbers = new TreeMap<>();
+		for (int left = in.readUnsignedShort(); left > 0; left--) {
+			numbers.put(readTopic(in), in.readLong());
+		}
+		return numbers;
 	}
 
 	/**
@@ -63,20 +80,11 @@ sealed interface Control {
 			out.writeLong(this.version);
 			out.writeLong(this.sentNanos);
 			out.writeBoolean(this.isLast);
-			out.writeShort(this.nextNumbers.size());
-			for (Map.Entry<String, Long> entry : this.nextNumbers.entrySet()) {
-				out.writeUTF(entry.getKey());
-				out.writeLong(entry.getValue());
-			}
+			writeNumbers(out, this.nextNumbers);
 		}
 
 		private static Summary read(DataInput in) throws IOException {
-			Summary summary = new Summary(in.readInt(), in.readLong(), in.readLong(), in.readBoolean(),
-					new TreeMap<>());
-			for (int left = in.readUnsignedShort(); left > 0; left--) {
-				summary.nextNumbers.put(readTopic(in), in.readLong());
-			}
-			return summary;
+			return new Summary(in.readInt(), in.readLong(), in.readLong(), in.readBoolean(), readNumbers(in));
 		}
 
 	}
@@ -89,6 +97,24 @@ sealed interface Control {
 			out.writeByte(1);
 			out.writeInt(this.startId);
 			out.writeLong(this.version);
+		}
+
+	}
+
+	/**
+	 * Answers a {@link Summary} that cannot be confirmed yet.
+	 *
+	 * @param startId the instance of the publisher
+	 * @param taken for each of its topics, the number below which the sender has taken
+	 * all messages
+	 */
+	record Positions(int startId, Map<String, Long> taken) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(7);
+			out.writeInt(this.startId);
+			writeNumbers(out, this.taken);
 		}
 
 	}

@@ -1,7 +1,10 @@
 package io.gossip.internal.topics;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind what the message is
  * @param startId the instance of the sender, whose numbers start over with each run
- * @param number the number of the message, or for a reminder that of the next one
+ * @param number the number of the message, of the first in a batch, or for a reminder
+ * that of the next one
  * @param sentNanos when it was sent, by the sender's clock
  * @param payload the payload
  */
@@ -18,6 +22,35 @@ import org.jspecify.annotations.Nullable;
 record Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payload) {
 
 	static final int HEADER_BYTES = 21;
+
+	/** What precedes each message in the payload of a batch. */
+	static final int LENGTH_BYTES = Short.BYTES;
+
+	/** Returns the payload of a batch. */
+	static byte[] join(List<byte[]> payloads) {
+		ByteBuffer out = ByteBuffer.allocate(payloads.stream().mapToInt((each) -> LENGTH_BYTES + each.length).sum());
+		payloads.forEach((each) -> out.putShort((short) each.length).put(each));
+		return out.array();
+	}
+
+	/** Returns the published messages in this envelope, or none if it is malformed. */
+	List<byte[]> messages() {
+		if (this.kind != Kind.BATCH) {
+			return List.of(this.payload);
+		}
+		List<byte[]> messages = new ArrayList<>();
+		try {
+			for (ByteBuffer in = ByteBuffer.wrap(this.payload); in.hasRemaining();) {
+				byte[] message = new byte[Short.toUnsignedInt(in.getShort())];
+				in.get(message);
+				messages.add(message);
+			}
+			return messages;
+		}
+		catch (BufferUnderflowException ex) {
+			return List.of();
+		}
+	}
 
 	byte[] encode() {
 		return ByteBuffer.allocate(HEADER_BYTES + this.payload.length)
@@ -44,7 +77,7 @@ record Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payl
 
 	enum Kind {
 
-		PUBLISHED(0), REMINDER(1), DIRECT(2);
+		PUBLISHED(0), REMINDER(1), DIRECT(2), BATCH(3);
 
 		private final int code;
 

@@ -1,5 +1,7 @@
 package io.gossip.internal.topics;
 
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -91,19 +93,49 @@ final class Inbox {
 	}
 
 	/**
-	 * Handles a message.
-	 * @param isInOrder whether it came over TCP, so that no earlier one is on its way
+	 * Handles consecutive messages.
+	 * @param isInOrder whether they came over TCP, so that no earlier one is on its way
 	 */
-	void onMessage(Member sender, long number, byte[] payload, boolean isInOrder) {
+	void onMessages(Member sender, long first, List<byte[]> payloads, boolean isInOrder) {
 		this.publisher = sender;
-		this.ignored = (number < this.next) ? Math.min(this.ignored, number) : Long.MAX_VALUE;
-		if ((number == this.next || (number > this.next && this.channel.hasRoomInInboxes()))
-				&& this.early.putIfAbsent(number, payload) == null) {
-			this.earlyBytes += History.ENTRY_BYTES + payload.length;
+		boolean isAfterGap = first > this.next;
+		long number = first;
+		if (first == this.next && this.early.isEmpty()) {
+			int delivered = this.channel.deliverWhileRoom(sender, payloads);
+			this.fetches = (delivered > 0) ? 0 : this.fetches;
+			this.ignored = Long.MAX_VALUE;
+			this.next += delivered;
+			number += delivered;
 		}
-		this.known = Math.max(this.known, number + 1);
+		boolean hasRoom = number - first < payloads.size() && this.channel.hasRoomInInboxes();
+		for (byte[] payload : payloads.subList((int) (number - first), payloads.size())) {
+			this.ignored = (number < this.next) ? Math.min(this.ignored, number) : Long.MAX_VALUE;
+			if ((number == this.next || (number > this.next && hasRoom))
+					&& this.early.putIfAbsent(number, payload) == null) {
+				this.earlyBytes += History.ENTRY_BYTES + payload.length;
+			}
+			number++;
+		}
+		this.known = Math.max(this.known, number);
 		// What only gossip has announced may still be on its way over a slow connection.
-		proceed(isInOrder && (number > this.next || number + 1 == this.replayEnd));
+		proceed(isInOrder && (isAfterGap || number == this.replayEnd));
+	}
+
+	/**
+	 * Returns the number below which all messages are delivered, or wait here within a
+	 * limit.
+	 */
+	long taken() {
+		long roomBytes = this.channel.shareOfBacklogBytes();
+		long number = this.next;
+		for (Map.Entry<Long, byte[]> entry : this.early.entrySet()) {
+			roomBytes -= History.ENTRY_BYTES + entry.getValue().length;
+			if (entry.getKey() != number || roomBytes < 0) {
+				break;
+			}
+			number++;
+		}
+		return number;
 	}
 
 	/** Handles the news that all numbers below the given one have been published. */
@@ -215,7 +247,8 @@ final class Inbox {
 			this.spacing = 1;
 			return;
 		}
-		if (mayFetchNow && !this.isFetching && this.next >= this.replayEnd && this.channel.hasRoom()) {
+		if (mayFetchNow && !this.isFetching && this.next >= this.replayEnd && !this.early.containsKey(this.next)
+				&& this.channel.hasRoom()) {
 			fetch();
 		}
 		if (!this.isTimerSet) {

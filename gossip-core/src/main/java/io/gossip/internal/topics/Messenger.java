@@ -39,6 +39,9 @@ public interface Messenger {
 	 */
 	CompletableFuture<Void> send(Member receiver, @Nullable String topic, byte[] payload);
 
+	/** Counts the messages of a batch beyond the first, for which its frame counts. */
+	void countBatched(int sent, int received);
+
 	/**
 	 * Counts published messages that this node is known to have lost.
 	 * @param isUnreachable whether the publisher has not answered, which has warnings of

@@ -74,6 +74,8 @@ final class Publisher {
 
 	private final Histories histories;
 
+	private final List<Pace> paces = new ArrayList<>();
+
 	/** The members from which a confirmation is due. */
 	private final Map<NodeId, Receiver> unconfirmed = new TreeMap<>();
 
@@ -101,14 +103,56 @@ final class Publisher {
 	}
 
 	void publish(TopicChannel channel, byte[] payload) {
+		publish(feedOf(channel), List.of(payload));
+	}
+
+	/** Publishes a message whose caller has found no credit, and renews that. */
+	void publish(TopicChannel channel, byte[] payload, Outlet outlet, CompletableFuture<Void> call) {
+		Feed feed = feedOf(channel);
+		publish(feed, List.of(payload));
+		if (feed.pace == null) {
+			feed.pace = new Pace(this.scheduler, outlet, new Subscribers(feed));
+			this.paces.add(feed.pace);
+		}
+		if (feed.isGossiped) {
+			outlet.setCredit(0);
+			call.complete(null);
+		}
+		else {
+			feed.pace.onPublished(List.of(payload), feed.history.next(), this.version);
+			feed.pace.renew(call);
+		}
+	}
+
+	/** Publishes messages for which an {@link Outlet} had credit. */
+	void publishBatch(TopicChannel channel, List<byte[]> payloads) {
+		Feed feed = feedOf(channel);
+		Pace pace = Objects.requireNonNull(feed.pace, "credit comes from the pace");
+		if (directAudience(feed) != null) {
+			publish(feed, payloads);
+			pace.onPublished(payloads, feed.history.next(), this.version);
+		}
+		else {
+			pace.release(0);
+			payloads.forEach((payload) -> publish(feed, List.of(payload)));
+		}
+	}
+
+	private Feed feedOf(TopicChannel channel) {
 		if (this.isLeaving) {
 			throw new IllegalStateException(
 					"Cannot publish on topic '" + channel.name() + "': the node has left the cluster");
 		}
+		return this.feeds.computeIfAbsent(channel.name(), (name) -> new Feed(channel, this.histories.create()));
+	}
+
+	private void publish(Feed feed, List<byte[]> payloads) {
 		long nowNanos = this.scheduler.nanoTime();
-		Feed feed = this.feeds.computeIfAbsent(channel.name(), (name) -> new Feed(channel, this.histories.create()));
-		byte[] message = envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payload);
-		this.histories.add(feed.history, nowNanos, payload);
+		TopicChannel channel = feed.channel;
+		byte[] message = (payloads.size() == 1)
+				? envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payloads.get(0))
+				: envelope(Envelope.Kind.BATCH, feed.history.next(), Envelope.join(payloads));
+		payloads.forEach((payload) -> this.histories.add(feed.history, nowNanos, payload));
 		feed.version = ++this.version;
 		feed.publishedNanos = nowNanos;
 		feed.remindedNanos = nowNanos;
@@ -118,6 +162,7 @@ final class Publisher {
 		if (audience != null) {
 			audience.forEach((member) -> expectFrom(member, this.version - 1));
 			sendDirectly(nowNanos, audience, channel.name(), message);
+			this.messenger.countBatched((payloads.size() - 1) * audience.size(), 0);
 		}
 		else if (fitsBroadcast(channel.name(), message)) {
 			this.messenger.broadcast(channel.name(), message);
@@ -202,6 +247,7 @@ final class Publisher {
 		if (event instanceof MemberEvent.Removed) {
 			this.unconfirmed.remove(member.id());
 			finishIfConfirmed();
+			this.paces.forEach(Pace::review);
 		}
 		else if (event instanceof MemberEvent.Joined && this.isLeaving) {
 			// Without the last summary, the newcomer would report the leave as a loss.
@@ -233,6 +279,15 @@ final class Publisher {
 				this.unconfirmed.remove(sender.id());
 				finishIfConfirmed();
 			}
+			this.paces.forEach(Pace::review);
+		}
+	}
+
+	void onPositions(Member sender, Control.Positions positions) {
+		Receiver receiver = this.unconfirmed.get(sender.id());
+		if (receiver != null && positions.startId() == this.startId) {
+			receiver.taken = positions.taken();
+			this.paces.forEach(Pace::review);
 		}
 	}
 
@@ -275,6 +330,7 @@ final class Publisher {
 	CompletableFuture<Void> finish(Collection<TopicChannel> channels) {
 		if (!this.isLeaving) {
 			this.isLeaving = true;
+			this.paces.forEach((pace) -> pace.release(0));
 			this.version++;
 			ClusterView view = this.messenger.view();
 			this.isNoticeDue = view.size() > MAX_DIRECT + 1;
@@ -335,6 +391,7 @@ final class Publisher {
 
 	void stop() {
 		this.isLeaving = true;
+		this.paces.forEach((pace) -> pace.release(0));
 		this.finished.complete(null);
 	}
 
@@ -404,12 +461,42 @@ final class Publisher {
 		return null;
 	}
 
+	private final class Subscribers implements Pace.Subscribers {
+
+		private final Feed feed;
+
+		private Subscribers(Feed feed) {
+			this.feed = feed;
+		}
+
+		@Override
+		public List<Member> lacking(Pace.Step step) {
+			return Objects.requireNonNullElse(directAudience(this.feed), List.<Member>of())
+				.stream()
+				.filter((member) -> {
+					Receiver receiver = Publisher.this.unconfirmed.get(member.id());
+					return receiver != null && receiver.confirmedVersion < step.version()
+							&& receiver.taken.getOrDefault(this.feed.channel.name(), 0L) < step.next();
+				})
+				.toList();
+		}
+
+		@Override
+		public void ask(Member subscriber) {
+			sendSummary(subscriber, Objects.requireNonNull(Publisher.this.unconfirmed.get(subscriber.id())));
+		}
+
+	}
+
 	/** What this node has published on one topic. */
 	private static final class Feed {
 
 		private final TopicChannel channel;
 
 		private final History history;
+
+		/** Null until the first blocking call on a topic of the application. */
+		private @Nullable Pace pace;
 
 		/** The version of the publisher at the last message. */
 		private long version;
@@ -465,6 +552,9 @@ final class Publisher {
 		private long confirmedVersion = Long.MAX_VALUE;
 
 		private int unanswered;
+
+		/** Its last {@link Control.Positions}. */
+		private Map<String, Long> taken = Map.of();
 
 	}
 

@@ -3,6 +3,7 @@ package io.gossip.internal.topics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class TopicChannel extends ListenerQueue<Object> {
 
 	private static final long MAX_QUEUED_BYTES = 1 << 24;
+
+	/** So much of what waits in the inboxes does not slow its publishers down. */
+	private static final int MAX_BACKLOG_BYTES = History.MAX_BYTES / 2;
 
 	private final String name;
 
@@ -153,6 +157,21 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 */
 	boolean hasRoomInInboxes() {
 		return this.inboxes.values().stream().mapToLong(Inbox::earlyBytes).sum() < History.MAX_BYTES;
+	}
+
+	/** Returns the part of the backlog that each publisher with one may have. */
+	long shareOfBacklogBytes() {
+		return MAX_BACKLOG_BYTES
+				/ Math.max(1, this.inboxes.values().stream().filter((inbox) -> inbox.earlyBytes() > 0).count());
+	}
+
+	/** Queues the first of some messages, and returns how many had room. */
+	synchronized int deliverWhileRoom(Member publisher, List<byte[]> payloads) {
+		int count = 0;
+		while (count < payloads.size() && hasRoom()) {
+			deliver(publisher, payloads.get(count++));
+		}
+		return count;
 	}
 
 	void deliver(Member publisher, byte[] payload) {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.gossip.Codec;
+import io.gossip.GossipException;
 import io.gossip.MessagesMissed;
 import io.gossip.NodePhase;
 import io.gossip.Topic;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Bursts that exceed what a real connection lets wait. */
 class BurstIT {
@@ -87,6 +90,25 @@ class BurstIT {
 		Eventually.eventually("the end of the wait",
 				() -> refusals() > before + 3 || this.publisher.phase() != NodePhase.JOINED);
 		assertThat(refusals()).isGreaterThan(before + 3);
+	}
+
+	@Test
+	void anInterruptEndsABurstDespiteItsCredit() {
+		Topic<byte[]> topic = this.subscriber.cluster().topic("prices", Codec.bytes());
+		topic.publish(new byte[0]);
+		this.subscriberLoop.execute(this.thawed::join);
+		topic.publish(new byte[0]);
+		Thread.currentThread().interrupt();
+		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> topic.publish(new byte[0]));
+		assertThat(Thread.interrupted()).isTrue();
+	}
+
+	@Test
+	void anEndedEventLoopMakesCallsThrowDespiteTheirCredit() {
+		Topic<byte[]> topic = this.subscriber.cluster().topic("prices", Codec.bytes());
+		topic.publish(new byte[0]);
+		this.subscriberLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+		assertThatIllegalStateException().isThrownBy(() -> topic.publish(new byte[0]));
 	}
 
 }

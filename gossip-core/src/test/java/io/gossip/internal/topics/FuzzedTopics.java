@@ -13,6 +13,9 @@ public final class FuzzedTopics {
 		Envelope envelope = Envelope.decode(input);
 		if (envelope != null) {
 			assertThat(envelope.encode()).isEqualTo(input);
+			if (envelope.kind() == Envelope.Kind.BATCH && !envelope.messages().isEmpty()) {
+				assertThat(Envelope.join(envelope.messages())).isEqualTo(envelope.payload());
+			}
 		}
 		LeaveNotice notice = LeaveNotice.decode(0, input);
 		if (notice != null) {

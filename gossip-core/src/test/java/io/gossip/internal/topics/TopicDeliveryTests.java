@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * What the subscribers of a topic receive when the network or a listener is in trouble.
@@ -63,6 +64,14 @@ class TopicDeliveryTests {
 
 	private Topic<String> topic(int node) {
 		return this.world.node(node).cluster().topic("prices", Codec.string());
+	}
+
+	/** Waits for the node, but not for its subscribers. */
+	private void publishUnpaced(int node, String payload) {
+		assertThatNoException().isThrownBy(() -> this.world.node(node)
+			.gossipNode()
+			.services()
+			.await(topic(node).publishAsync(payload).toCompletableFuture(), Duration.ofSeconds(1)));
 	}
 
 	private Member member(int node) {
@@ -298,7 +307,7 @@ class TopicDeliveryTests {
 				block(40);
 			}
 		});
-		numbers(count).forEach((number) -> topic(1).publish(number + " ".repeat(1000)));
+		numbers(count).forEach((number) -> publishUnpaced(1, number + " ".repeat(1000)));
 		if (publisherLeaves) {
 			this.world.node(1).leave();
 		}
@@ -391,8 +400,9 @@ class TopicDeliveryTests {
 		start(4, 0);
 		topic(0).subscribe((message) -> block((this.heard.size() == 1) ? 40 : 0));
 		for (int node = 1; node <= 3; node++) {
-			Topic<String> topic = topic(node);
-			numbers(320).forEach((number) -> topic.publish(number + " ".repeat(60_000)));
+			for (String number : numbers(320)) {
+				publishUnpaced(node, number + " ".repeat(60_000));
+			}
 			this.world.node(node).leave();
 		}
 		run(60);

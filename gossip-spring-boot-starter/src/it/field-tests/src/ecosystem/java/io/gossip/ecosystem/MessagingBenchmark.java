@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,9 @@ class MessagingBenchmark {
 
 	private static final int BYTES = 100;
 
+	/** Further sizes, for the blocking call alone. */
+	private static final int[] SIZES = { 10, 1000, 10_000, 50_000 };
+
 	private static final int BURST = 100_000;
 
 	private static final int BURSTS = 5;
@@ -57,14 +61,16 @@ class MessagingBenchmark {
 
 	private final AtomicInteger heard = new AtomicInteger();
 
+	private int bytes = BYTES;
+
 	/** Gets a permit whenever a subscriber hears the last message of a burst. */
 	private final Semaphore ends = new Semaphore(0);
 
 	@Test
 	void compare() {
 		System.out.println("| | blocking, per second | asynchronous, per second | lost | a lone message | a"
-				+ " first message to 16 |");
-		System.out.println("|---|---|---|---|---|---|");
+				+ " first message to 16 | blocking, with 10, 1,000, 10,000 and 50,000 bytes |");
+		System.out.println("|---|---|---|---|---|---|---|");
 		BenchmarkJvm.ofThisLibrary(MessagingBenchmark.class).forEach(System.out::println);
 		BenchmarkJvm.rows(ChildProcess.classPath(), MessagingBenchmark.class, "Hazelcast").forEach(System.out::println);
 	}
@@ -75,7 +81,9 @@ class MessagingBenchmark {
 		String rates = benchmark
 			.rates(isPeer ? benchmark.hazelcast(SUBSCRIBERS + 1) : benchmark.gossip(SUBSCRIBERS + 1));
 		String first = benchmark.firstMessage(isPeer ? benchmark.hazelcast(MEMBERS) : benchmark.gossip(MEMBERS));
-		System.out.println("| " + args[0] + " | " + rates + " | " + first + " |");
+		String sizes = benchmark
+			.ratesBySize(isPeer ? benchmark.hazelcast(SUBSCRIBERS + 1) : benchmark.gossip(SUBSCRIBERS + 1));
+		System.out.println("| " + args[0] + " | " + rates + " | " + first + " | " + sizes + " |");
 	}
 
 	private Members gossip(int size) {
@@ -172,6 +180,20 @@ class MessagingBenchmark {
 				lone[LONE_MESSAGES / 2] / 1e6);
 	}
 
+	/** A burst has at most 50 MB, and the first of each size is a warm-up. */
+	private String ratesBySize(Members members) throws InterruptedException {
+		StringJoiner rates = new StringJoiner(" / ");
+		for (int size : SIZES) {
+			this.bytes = size;
+			int messages = Math.min(BURST, 50_000_000 / size);
+			burst(members.publishers.get(0), messages, SUBSCRIBERS);
+			long[] nanos = sorted(BURSTS, members.publishers.get(0), messages);
+			rates.add(String.format(Locale.ROOT, "%,.0f", 1e9 * messages / nanos[BURSTS / 2]));
+		}
+		members.close.run();
+		return rates.toString();
+	}
+
 	/** Returns the median, and in parentheses the best burst. */
 	private String rate(Consumer<byte[]> publisher) throws InterruptedException {
 		long[] nanos = sorted(BURSTS, publisher, BURST);
@@ -191,7 +213,7 @@ class MessagingBenchmark {
 	private long burst(Consumer<byte[]> publisher, int messages, int subscribers) throws InterruptedException {
 		long startNanos = System.nanoTime();
 		for (int left = messages - 1; left >= 0; left--) {
-			byte[] message = new byte[BYTES];
+			byte[] message = new byte[this.bytes];
 			message[0] = (byte) ((left == 0) ? 1 : 0);
 			publisher.accept(message);
 		}

@@ -1,0 +1,287 @@
+package io.gossip.internal.topics;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+import io.gossip.Codec;
+import io.gossip.Member;
+import io.gossip.MessagesMissed;
+import io.gossip.Topic;
+import io.gossip.internal.counters.Counter;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** The blocking {@code publish} batches its messages, and waits for slow subscribers. */
+class PacedPublishTests {
+
+	private static final Duration SECOND = Duration.ofSeconds(1);
+
+	private static final String PADDING = " ".repeat(100);
+
+	private final SimulatedCluster world = SimulatedCluster.builder()
+		.nodes(3)
+		.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)))
+		.recordsEvents(false)
+		.build();
+
+	private final List<List<Integer>> heard = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+
+	private final List<MessagesMissed> missed = new ArrayList<>();
+
+	/** How long each call of the last burst has taken, if it has waited at all. */
+	private final List<Duration> waits = new ArrayList<>();
+
+	@BeforeEach
+	void start() {
+		IntStream.range(0, 3).forEach(this::topic);
+		this.world.startAll();
+		this.world.run(Duration.ofSeconds(20));
+		for (int node = 0; node < 3; node++) {
+			List<Integer> own = this.heard.get(node);
+			topic(node).subscribe((message) -> own.add(Integer.valueOf(message.payload().strip())));
+			topic(node).onMissed(this.missed::add);
+		}
+	}
+
+	private Topic<String> topic(int node) {
+		return this.world.node(node).cluster().topic("prices", Codec.string());
+	}
+
+	private static List<Integer> numbers(int count) {
+		return IntStream.range(0, count).boxed().toList();
+	}
+
+	private void burst(int from, int to) {
+		Topic<String> topic = topic(0);
+		this.waits.clear();
+		for (int number = from; number < to; number++) {
+			Duration before = this.world.now();
+			topic.publish(number + PADDING);
+			if (this.world.now().compareTo(before) > 0) {
+				this.waits.add(this.world.now().minus(before));
+			}
+		}
+	}
+
+	private void hang(int node, boolean isHung) {
+		this.world.node(node).gossipNode().services().setEventsHeld(isHung);
+	}
+
+	/**
+	 * Lets a node's listeners take one queue of messages at a time, without blocking a
+	 * thread.
+	 */
+	private void slowDown(int node, Duration perQueue) {
+		AtomicBoolean isHeld = new AtomicBoolean();
+		topic(node).subscribe((message) -> {
+			if (isHeld.compareAndSet(false, true)) {
+				hang(node, true);
+				this.world.after(perQueue, () -> {
+					isHeld.set(false);
+					hang(node, false);
+				});
+			}
+		});
+	}
+
+	private long count(int node, Counter counter) {
+		return this.world.node(node).counters().get(counter);
+	}
+
+	private void assertThatOneCallHasWaitedForAtMostASecond() {
+		assertThat(this.waits).allMatch((wait) -> wait.compareTo(SECOND) <= 0)
+			.filteredOn((wait) -> wait.toMillis() > 100)
+			.hasSizeLessThanOrEqualTo(1);
+	}
+
+	@Test
+	void aBurstTravelsInFewFramesAndTheMetersCountItsMessages() {
+		long packets = count(1, Counter.PACKETS_RECEIVED);
+		burst(0, 10_000);
+		this.world.run(SECOND);
+		assertThat(this.heard.subList(1, 3)).containsOnly(numbers(10_000));
+		assertThat(count(1, Counter.PACKETS_RECEIVED) - packets).isLessThan(300);
+		assertThat(count(0, Counter.MESSAGES_SENT)).isEqualTo(20_000);
+		assertThat(count(1, Counter.MESSAGES_RECEIVED)).isEqualTo(10_000);
+		assertThat(this.waits).allMatch((wait) -> wait.toMillis() < 10);
+	}
+
+	@Test
+	void aLoneMessageIsNotHeldBackForABatch() {
+		burst(0, 1);
+		this.world.run(SECOND);
+		burst(1, 2);
+		this.world.run(Duration.ofMillis(2));
+		assertThat(this.heard.get(1)).containsExactly(0, 1);
+	}
+
+	@Test
+	void aSlowListenerSlowsThePublisherDownAndLosesNothing() {
+		slowDown(1, Duration.ofMillis(200));
+		burst(0, 100_000);
+		assertThat(this.heard.get(1).size()).isBetween(85_000, 95_000);
+		this.world.run(Duration.ofSeconds(10));
+		assertThat(this.heard.subList(1, 3)).containsOnly(numbers(100_000));
+		assertThat(count(0, Counter.MESSAGES_SENT)).as("hardly anything is sent twice").isBetween(200_000L, 204_000L);
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void aHungListenerHoldsUpOneCallAndIsPacedAgainOnceItHasCaughtUp() {
+		hang(1, true);
+		burst(0, 50_000);
+		assertThatOneCallHasWaitedForAtMostASecond();
+		this.world.run(SECOND);
+		assertThat(this.heard.get(2)).isEqualTo(numbers(50_000));
+		hang(1, false);
+		this.world.run(Duration.ofSeconds(10));
+		this.heard.get(1).clear();
+		slowDown(1, Duration.ofMillis(200));
+		burst(0, 50_000);
+		this.world.run(Duration.ofSeconds(10));
+		assertThat(this.heard.get(1)).isEqualTo(numbers(50_000));
+	}
+
+	@Test
+	void aStuckTopicDoesNotHoldUpAnother() {
+		CompletableFuture<Void> released = new CompletableFuture<>();
+		Topic<String> other = this.world.node(0).cluster().topic("other", Codec.string());
+		this.world.node(1).cluster().topic("other", Codec.string()).subscribe((message) -> {
+			if (!released.isDone()) {
+				// The burst runs while this listener has not returned.
+				this.world.run(SECOND);
+				burst(0, 20_000);
+				released.complete(null);
+			}
+		});
+		IntStream.range(0, 2000).forEach((i) -> other.publishAsync(""));
+		this.world.run(Duration.ofSeconds(5));
+		assertThat(released).isDone();
+		assertThat(this.waits).isNotEmpty().allMatch((wait) -> wait.toMillis() < 10);
+		assertThat(this.heard.get(1)).isEqualTo(numbers(20_000));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "frozen", "killed", "leaving" })
+	void aSubscriberThatGoesAwayHoldsUpAtMostOneCall(String fate) {
+		Node subscriber = this.world.node(1);
+		this.world.after(Duration.ofMillis(5), Map
+			.<String, Runnable>of("frozen", subscriber::pause, "killed", subscriber::crash, "leaving",
+					subscriber::leave)
+			.get(fate));
+		burst(0, 30_000);
+		assertThatOneCallHasWaitedForAtMostASecond();
+		this.world.run(SECOND);
+		assertThat(this.heard.get(1).size()).isLessThan(30_000);
+		assertThat(this.heard.get(2)).isEqualTo(numbers(30_000));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 300, 5000 })
+	void inARaceWithALeaveExactlyTheCallsThatReturnArePublished(int before) {
+		slowDown(1, Duration.ofMillis(200));
+		burst(0, before);
+		this.world.node(0).gossipNode().leaveAsync();
+		AtomicInteger returned = new AtomicInteger(before);
+		assertThatIllegalStateException().isThrownBy(() -> {
+			while (returned.get() < 100_000) {
+				topic(0).publish(returned.get() + PADDING);
+				returned.incrementAndGet();
+			}
+		});
+		this.world.run(Duration.ofSeconds(10));
+		assertThat(this.heard.subList(1, 3)).containsOnly(numbers(returned.get()));
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void aCallThatWaitsForASubscriberReturnsAtALeaveAndIsPublished() {
+		hang(1, true);
+		this.world.after(Duration.ofMillis(500), this.world.node(0).gossipNode()::leaveAsync);
+		AtomicInteger returned = new AtomicInteger();
+		assertThatIllegalStateException().isThrownBy(() -> {
+			while (returned.get() < 100_000) {
+				topic(0).publish(returned.get() + PADDING);
+				returned.incrementAndGet();
+			}
+		});
+		this.world.run(Duration.ofSeconds(5));
+		hang(1, false);
+		this.world.run(SECOND);
+		assertThat(this.heard.subList(1, 3)).containsOnly(numbers(returned.get()));
+	}
+
+	@Test
+	void aHaltDiscardsTheCredit() {
+		burst(0, 2);
+		this.world.node(0).gossipNode().halt();
+		assertThatIllegalStateException().isThrownBy(() -> burst(2, 3));
+	}
+
+	@Test
+	void mixedCallsKeepTheirOrder() {
+		Topic<String> topic = topic(0);
+		Member receiver = this.world.node(1).cluster().localMember();
+		Random random = new Random(1);
+		for (int number = 0; number < 5000; number++) {
+			switch (random.nextInt(20)) {
+				case 0, 1, 2 -> topic.publishAsync(number + PADDING);
+				case 3 -> topic.send(receiver, number + PADDING);
+				default -> topic.publish(number + PADDING);
+			}
+		}
+		this.world.run(SECOND);
+		assertThat(this.heard.get(1)).isEqualTo(numbers(5000));
+	}
+
+	@Test
+	void twoNodesWhoseListenersAnswerOnTheSameTopicLoseNothing() {
+		for (int node = 0; node < 2; node++) {
+			Topic<String> topic = topic(node);
+			topic.subscribe((message) -> {
+				int number = Integer.parseInt(message.payload().strip());
+				if (number < 10_000) {
+					topic.publish((number + 5000) + PADDING);
+				}
+			});
+		}
+		burst(0, 5000);
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.heard.get(2)).hasSize(15_000).doesNotHaveDuplicates();
+		assertThat(this.heard.get(0)).isEqualTo(numbers(10_000).subList(5000, 10_000));
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void aTopicOfTheLibraryIsNeitherBatchedNorPaced() {
+		IntFunction<Topic<String>> reserved = (node) -> this.world.node(node)
+			.gossipNode()
+			.services()
+			.reservedTopic("test", Codec.string(), (member) -> true);
+		reserved.apply(2).subscribe((message) -> this.heard.get(2).add(0));
+		this.world.node(1).pause();
+		long packets = count(2, Counter.PACKETS_RECEIVED);
+		Duration before = this.world.now();
+		IntStream.range(0, 3000).forEach((i) -> reserved.apply(0).publish(PADDING));
+		assertThat(this.world.now()).isEqualTo(before);
+		this.world.run(SECOND);
+		assertThat(count(2, Counter.PACKETS_RECEIVED) - packets).isGreaterThanOrEqualTo(3000);
+	}
+
+}
