@@ -1,8 +1,6 @@
 package orders;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
@@ -27,10 +25,6 @@ class Messages {
 	}
 
 	// docs: prices.send(
-
-	void tellAll(Topic<Price> prices, List<Price> allPrices) {
-		// docs: prices.publishAsync(
-	}
 
 	void changeMetadata(GossipCluster cluster) {
 		// docs: cluster.updateMetadata(
