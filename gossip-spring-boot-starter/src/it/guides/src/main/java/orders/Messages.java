@@ -1,6 +1,5 @@
 package orders;
 
-import java.util.List;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
