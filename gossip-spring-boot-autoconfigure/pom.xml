@@ -134,6 +134,12 @@
 			<artifactId>hibernate-core</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<!-- to refuse a listed cache that writes through -->
+		<dependency>
+			<groupId>javax.cache</groupId>
+			<artifactId>cache-api</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- for the constraints of typed values -->
 		<dependency>
 			<groupId>jakarta.validation</groupId>
@@ -246,11 +252,6 @@
 			<groupId>io.projectreactor.tools</groupId>
 			<artifactId>blockhound</artifactId>
 			<version>${blockhound.version}</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>javax.cache</groupId>
-			<artifactId>cache-api</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

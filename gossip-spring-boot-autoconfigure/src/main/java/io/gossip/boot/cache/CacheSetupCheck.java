@@ -10,6 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import javax.cache.configuration.CompleteConfiguration;
+import javax.cache.configuration.Configuration;
+
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.config.InvalidSettingException;
 import jakarta.persistence.EntityManagerFactory;
@@ -40,8 +43,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Fails the start if the choice of the manager is ambiguous, a change of a listed cache
- * would not reach the other instances, or a cache has been {@link ForgottenCaches
- * forgotten}. Otherwise it logs which caches are shared.
+ * would not reach the other instances or would delete a row, or a cache has been
+ * {@link ForgottenCaches forgotten}. Otherwise it logs which caches are shared.
  *
  * @param beans the beans of the context
  * @param decorator what has chosen the managers
@@ -53,6 +56,9 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		GossipProperties.Cache properties, boolean hasPeers) implements SmartInitializingSingleton {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
+
+	private static final boolean JCACHE = ClassUtils.isPresent("javax.cache.Cache",
+			CacheSetupCheck.class.getClassLoader());
 
 	private static final List<String> JCACHE_CHANGES = List.of("CachePut", "CacheRemove", "CacheRemoveAll");
 
@@ -78,6 +84,13 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 			List<@Nullable Cache> found = managers.stream()
 				.<@Nullable Cache>map((manager) -> manager.getCache(channel.name()))
 				.toList();
+			if (JCACHE && found.stream()
+				.anyMatch((cache) -> cache instanceof SharedCache && JCache.writesThrough(cache))) {
+				throw unshareable(channel.name(),
+						"it is a write-through JCache, whose CacheWriter would delete the row of"
+								+ " each invalidated key. Turn write-through off and save in your own code, or move"
+								+ " the name to gossip.cache.unshared");
+			}
 			if (channel.caches().isEmpty() && found.stream().noneMatch(SharedCache.class::isInstance)) {
 				if (isForeign(managers.get(0))) {
 					throw unshareable(channel.name(), NO_MANAGER);
@@ -288,6 +301,19 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 	private static InvalidSettingException ambiguous(String reason) {
 		return new InvalidSettingException("cache.managers", "not set",
 				"must name the beans whose local caches are shared, because " + reason);
+	}
+
+	/** This class is loaded only if JCache is present. */
+	private static final class JCache {
+
+		/** Ehcache throws if a cache from XML is asked for its complete configuration. */
+		@SuppressWarnings("unchecked")
+		static boolean writesThrough(Cache cache) {
+			return cache.getNativeCache() instanceof javax.cache.Cache<?, ?> actual
+					&& actual.getConfiguration(Configuration.class) instanceof CompleteConfiguration<?, ?> complete
+					&& complete.isWriteThrough();
+		}
+
 	}
 
 	/** This class is loaded only if Hibernate is present. */
