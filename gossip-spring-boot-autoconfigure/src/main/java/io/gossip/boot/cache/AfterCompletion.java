@@ -1,16 +1,19 @@
 package io.gossip.boot.cache;
 
+import java.util.List;
+
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
  * Defers actions until the transaction of the thread has ended. If other instances
  * evicted a value before the commit, they could load the old value again. A rollback does
  * not prove that nothing has changed, because the change may have had a transaction of
- * its own, or none.
+ * its own, or none. A rollback to a savepoint counts as one, so an action may run twice.
  */
 final class AfterCompletion {
 
@@ -52,7 +55,18 @@ final class AfterCompletion {
 	}
 
 	/** This class is loaded only if there is a library for transactions. */
-	private record Callback(Runnable ifCommitted, Runnable otherwise) implements TransactionSynchronization {
+	private static final class Callback implements TransactionSynchronization {
+
+		private final Runnable ifCommitted;
+
+		private final Runnable otherwise;
+
+		private boolean isRolledBack;
+
+		private Callback(Runnable ifCommitted, Runnable otherwise) {
+			this.ifCommitted = ifCommitted;
+			this.otherwise = otherwise;
+		}
 
 		static boolean isActive() {
 			return TransactionSynchronizationManager.isSynchronizationActive()
@@ -71,10 +85,23 @@ final class AfterCompletion {
 			return isActive;
 		}
 
+		/**
+		 * Acts at once, because the rest of the transaction must not read what was rolled
+		 * back, and again at the end, because the change may precede the savepoint.
+		 */
+		@Override
+		public void savepointRollback(Object savepoint) {
+			if (!this.isRolledBack) {
+				this.isRolledBack = true;
+				// This logs an exception, which must not prevent the rollback.
+				TransactionSynchronizationUtils.invokeAfterCompletion(List.of(this), STATUS_ROLLED_BACK);
+			}
+		}
+
 		/** If another callback defers an action after the commit, only this is called. */
 		@Override
 		public void afterCompletion(int status) {
-			((status == STATUS_COMMITTED) ? this.ifCommitted : this.otherwise).run();
+			((status == STATUS_COMMITTED && !this.isRolledBack) ? this.ifCommitted : this.otherwise).run();
 		}
 
 	}
