@@ -50,15 +50,20 @@ final class DirectPuts {
 	void put(Object key, @Nullable Object value) {
 		Loads.Load load = findLoad(key);
 		boolean isWriting = AfterCompletion.isWriting();
+		boolean hasMissed = load != null && load.isOfThisThread() && this.fills.isRecent(load.missedNanos);
+		// A load whose put waits for the commit is still listed.
+		boolean isFirstPut = load != null && !load.hasReturned();
 		if (load != null) {
 			this.shared.onReturn(load);
 		}
-		boolean mayAnswerMiss = !isWriting
-				|| (load != null && load.isOfThisThread() && this.fills.isRecent(load.missedNanos));
 		Loads.Load own = ownPartOf(load);
-		boolean isFill = this.fills.isFill(key, mayAnswerMiss);
+		boolean answersMiss = (hasMissed || !isWriting) && this.fills.answerMiss(key);
+		if (own != null && hasMissed && isFirstPut && !answersMiss) {
+			// Another put has answered the miss, perhaps with a newer value.
+			own.makeObsolete();
+		}
 		endIfAnswered(load, key);
-		if (!isFill) {
+		if (!answersMiss && !this.fills.isFillWithoutMiss()) {
 			change(own, key, value);
 			return;
 		}
@@ -99,7 +104,7 @@ final class DirectPuts {
 	private void change(Loads.@Nullable Load missed, Object key, @Nullable Object value) {
 		long version = this.loads.version();
 		if (missed != null && missed.isObsolete()) {
-			// This may be the result of a load that has taken very long.
+			// This may be the result of an overtaken or very slow load.
 			this.loads.end(missed);
 			this.shared.evict(key);
 			return;

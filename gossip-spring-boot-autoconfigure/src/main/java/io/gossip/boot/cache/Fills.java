@@ -113,12 +113,9 @@ final class Fills {
 		return true;
 	}
 
-	/**
-	 * Decides about a put of this thread.
-	 * @param mayAnswerMiss false in a writing transaction, unless this thread has missed
-	 */
-	boolean isFill(Object key, boolean mayAnswerMiss) {
-		return (mayAnswerMiss && answerMiss(key)) || isInsideLoad() || this.isWarmingUp.getAsBoolean();
+	/** Returns whether a put of this thread fills even if it answers no miss. */
+	boolean isFillWithoutMiss() {
+		return isInsideLoad() || this.isWarmingUp.getAsBoolean();
 	}
 
 	/** Keeps the hash code, because the application may change its key. */

@@ -298,6 +298,10 @@ final class Loads {
 			return this.isObsolete;
 		}
 
+		boolean hasReturned() {
+			return this.hasReturned;
+		}
+
 		void makeObsolete() {
 			this.isObsolete = true;
 		}

@@ -129,7 +129,16 @@ class CacheContractTests {
 				}
 				yield CompletableFuture.completedFuture(price);
 			}
+			case DIRECT_FUTURE -> readLater(CacheContractTests::retrieveOrFill, pause);
 		};
+	}
+
+	private static CompletableFuture<Integer> retrieveOrFill(Supplier<CompletableFuture<Integer>> query) {
+		CompletableFuture<?> cached = shared.retrieve("tea");
+		if (cached != null) {
+			return cached.thenApply((value) -> (Integer) ((Cache.ValueWrapper) value).get());
+		}
+		return query.get().whenComplete((price, failure) -> shared.put("tea", price));
 	}
 
 	private CompletableFuture<Integer> readLater(
@@ -263,6 +272,26 @@ class CacheContractTests {
 		}
 
 		@Test
+		void aDirectLoadDoesNotOverwriteThePutThatHasAnsweredItsMiss() {
+			forget();
+			Actor reader = reader(Read.DIRECT);
+			reader.step();
+			local.putDirectly(CacheContractTests.this.row.incrementAndGet());
+			reader.finish();
+			assertThat(read(Read.DIRECT)).isEqualTo(CacheContractTests.this.row.get());
+		}
+
+		@Test
+		void aValueThatATransactionLoadsAndThenChangesIsKept() {
+			forget();
+			inTransaction(() -> {
+				read(Read.DIRECT);
+				shared.put("tea", CacheContractTests.this.row.incrementAndGet());
+			});
+			assertThat(shared.get("tea", () -> -1)).isEqualTo(CacheContractTests.this.row.get());
+		}
+
+		@Test
 		void aSynchronizedLoadDoesNotKeepWhatAnObsoleteOneHasPassedThroughANestedCall() {
 			forget();
 			Actor obsolete = new Actor((pause) -> local.getSynchronized(() -> {
@@ -307,7 +336,7 @@ class CacheContractTests {
 
 	enum Read {
 
-		PLAIN, SYNC, FUTURE, SYNC_FUTURE, DIRECT
+		PLAIN, SYNC, FUTURE, SYNC_FUTURE, DIRECT, DIRECT_FUTURE
 
 	}
 
@@ -334,7 +363,7 @@ class CacheContractTests {
 		boolean supports(Read read) {
 			return switch (read) {
 				case PLAIN, SYNC, DIRECT -> true;
-				case FUTURE -> this != CACHE_LOADER;
+				case FUTURE, DIRECT_FUTURE -> this != CACHE_LOADER;
 				case SYNC_FUTURE -> this != CACHE_LOADER && this != MAP;
 			};
 		}

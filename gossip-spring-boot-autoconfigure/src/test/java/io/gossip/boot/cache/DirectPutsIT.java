@@ -34,6 +34,7 @@ import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,6 +81,73 @@ class DirectPutsIT {
 		this.one.put("tea", 2);
 		this.one.put("tea", 1);
 		assertThat(peek(this.one, "tea")).isNotEqualTo(1);
+	}
+
+	@Test
+	void theLastOfOverlappingAsynchronousLoadsOfAboutThirtySecondsUndoesAnEviction() {
+		for (int load = 0; load < 3; load++) {
+			this.one.retrieve("tea");
+			this.applications.run(2);
+		}
+		this.one.evict("tea");
+		this.applications.run(21);
+		for (int load = 0; load < 3; load++) {
+			this.applications.run(2);
+			assertThat(peek(this.one, "tea")).isNull();
+			this.one.put("tea", 1);
+		}
+		assertThat(peek(this.one, "tea")).isEqualTo(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, ", "true, 1" })
+	void anAsynchronousLoadUndoesAnEvictionOnlyIfAPutHasAnsweredItsMiss(boolean isPut, Integer kept) {
+		this.one.retrieve("tea");
+		Caller.onAnotherThread(() -> {
+			this.one.evict("tea");
+			if (isPut) {
+				this.one.put("tea", 2);
+			}
+		});
+		this.one.put("tea", 1);
+		assertThat(peek(this.one, "tea")).isEqualTo(kept);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aPutWhoseMissAnotherHasAnsweredEvictsTheKeyEverywhere(boolean isInTransaction) {
+		this.two.putIfAbsent("tea", 1);
+		this.one.get("tea");
+		Caller.onAnotherThread(() -> this.one.put("tea", 2));
+		if (isInTransaction) {
+			this.transaction.executeWithoutResult((status) -> this.one.put("tea", 1));
+		}
+		else {
+			this.one.put("tea", 1);
+		}
+		assertThat(Stream.of(this.one, this.two)).allMatch((cache) -> peek(cache, "tea") == null);
+	}
+
+	@Test
+	void insideALoadAPutWhoseMissAnotherHasAnsweredEvictsOnlyHere() {
+		this.two.putIfAbsent("tea", 1);
+		this.instances.get(0).getBean(Prices.class).name("tea", () -> {
+			this.one.get("tea");
+			Caller.onAnotherThread(() -> this.one.put("tea", 2));
+			this.one.put("tea", 1);
+			return 0;
+		});
+		assertThat(peek(this.one, "tea")).isNull();
+		assertThat(peek(this.two, "tea")).isEqualTo(1);
+	}
+
+	@Test
+	void aChangeLongAfterAMissOfItsThreadIsKept() {
+		this.one.get("tea");
+		Caller.onAnotherThread(() -> this.one.put("tea", 1));
+		this.applications.run(31);
+		this.one.put("tea", 2);
+		assertThat(peek(this.one, "tea")).isEqualTo(2);
 	}
 
 	@Test
@@ -136,6 +204,17 @@ class DirectPutsIT {
 		assertThat(Stream.of("warm", "cold")).map((key) -> peek(this.one, key)).containsOnly(isRolledBack ? null : 2);
 	}
 
+	/** The starter's {@code SavepointTests} use a database, but only with -Psystem. */
+	@Test
+	void aRollbackToASavepointRemovesAChangeAlthoughTheTransactionCommits() {
+		this.transaction.executeWithoutResult((status) -> {
+			this.one.put("tea", 2);
+			TransactionSynchronizationManager.getSynchronizations().forEach((each) -> each.savepointRollback(status));
+			assertThat(peek(this.one, "tea")).isNull();
+		});
+		assertThat(peek(this.one, "tea")).isNull();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "false, false, true", "false, true, false", "true, false, false" })
 	void inAWritingTransactionOnlyAMissOfTheSameThreadCounts(boolean isReadOnly, boolean isOwnMiss, boolean isSent) {
@@ -161,7 +240,8 @@ class DirectPutsIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "same thread", "future", "reactor", "two misses", "methods", "loader", "putIfAbsent" })
+	@ValueSource(
+			strings = { "same thread", "future", "reactor", "two misses", "herd", "methods", "loader", "putIfAbsent" })
 	void instancesThatFillTheirCachesDoNotEvictEachOther(String way) {
 		for (int round = 0; round < 5; round++) {
 			for (ConfigurableApplicationContext instance : this.instances) {
@@ -192,6 +272,18 @@ class DirectPutsIT {
 				if (Stream.generate(() -> cache.get("tea")).limit(2).allMatch(Objects::isNull)) {
 					Caller.onAnotherThread(put);
 					Caller.onAnotherThread(() -> cache.put("tea", 0));
+				}
+			}
+			case "herd" -> {
+				if (cache.get("tea") == null) {
+					List<Caller> herd = Stream.generate(() -> Caller.paused((pause) -> {
+						assertThat(cache.get("tea")).isNull();
+						pause.run();
+						cache.put("tea", 0);
+						return null;
+					})).limit(8).toList();
+					put.run();
+					herd.forEach(Caller::finish);
 				}
 			}
 			case "methods" -> instance.getBean(Prices.class).name("tea", () -> {
