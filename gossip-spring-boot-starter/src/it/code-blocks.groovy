@@ -5,15 +5,16 @@ def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
-// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate, Redis, a
-// job in code, the claim or timeout of a job or the exclusion of Actuator. SQL is used only where a comment asks for it. A project lists in
-// `borrowed` the words of blocks that it shares with another.
+// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate, Redis, the
+// Cache API, a job in code, the claim or timeout of a job or the exclusion of Actuator. SQL is used only where a comment asks for it. A
+// project lists in `borrowed` the words of blocks that it shares with another.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
 		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance"]
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
 			text.contains("scheduleReport") ? "second-instance" :
 			(text =~ /job_runs|jobRuns|void sweep|starter-actuator/) ? "job-claim" :
+			(text =~ /cache\.put\(|AclCache/) ? "caches" :
 			(text =~ /RedisCache|redis:|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")
 }
 def blocks = documents.collectMany { document ->

@@ -3,7 +3,6 @@ package orders;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.springframework.cache.Cache;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -20,10 +19,6 @@ class Caching {
 	private final Repository repository = new Repository();
 
 	// docs: @Cacheable("prices")
-
-	void change(Cache cache, Price price) {
-		// docs: cache.evict(price.item())
-	}
 
 	/** Stands in for a database that all instances in this JVM share. */
 	static class Repository {

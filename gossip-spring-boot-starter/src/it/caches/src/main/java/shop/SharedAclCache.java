@@ -1,0 +1,3 @@
+package shop;
+
+// docs: class SharedAclCache
