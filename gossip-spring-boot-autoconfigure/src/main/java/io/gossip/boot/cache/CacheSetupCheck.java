@@ -85,7 +85,8 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 				.<@Nullable Cache>map((manager) -> manager.getCache(channel.name()))
 				.toList();
 			if (JCACHE && found.stream()
-				.anyMatch((cache) -> cache instanceof SharedCache && JCache.writesThrough(cache))) {
+				.anyMatch((cache) -> cache != null && AfterCompletion.unwrap(cache) instanceof SharedCache
+						&& JCache.writesThrough(cache))) {
 				throw unshareable(channel.name(),
 						"it is a write-through JCache, whose CacheWriter would delete the row of"
 								+ " each invalidated key. Turn write-through off and save in your own code, or move"

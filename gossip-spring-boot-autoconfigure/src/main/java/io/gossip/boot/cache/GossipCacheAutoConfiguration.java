@@ -156,6 +156,7 @@ public final class GossipCacheAutoConfiguration {
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			hints.reflection().registerType(SimpleKey.class, MemberCategory.ACCESS_DECLARED_FIELDS);
 			hints.reflection().registerType(CacheManager.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+			hints.reflection().registerTypeIfPresent(classLoader, "javax.cache.Cache");
 			hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(CacheManager.class));
 		}
 

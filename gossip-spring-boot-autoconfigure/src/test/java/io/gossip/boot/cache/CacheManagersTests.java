@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheValue;
+import javax.cache.configuration.MutableConfiguration;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.aot.BeanInstanceSupplier;
@@ -61,6 +64,7 @@ import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
@@ -138,6 +142,20 @@ class CacheManagersTests {
 		start(TwoLevels.class);
 		this.one.getBean(CaffeineCacheManager.class).setCacheLoader((key) -> -1);
 		assertThat(cache(this.one, "first").get("tea", () -> 7)).isEqualTo(7);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { WriteThrough.class, WriteThroughBehindAProxy.class })
+	void aWriteThroughJCacheIsRefused(Class<?> source) {
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> start(source))
+			.withMessageContaining("write-through");
+	}
+
+	@Test
+	void aNativeImageCanFindOutThatJCacheIsPresent() {
+		RuntimeHints hints = new RuntimeHints();
+		new GossipCacheAutoConfiguration.CacheHints().registerHints(hints, getClass().getClassLoader());
+		assertThat(RuntimeHintsPredicates.reflection().onType(javax.cache.Cache.class)).accepts(hints);
 	}
 
 	@Test
@@ -524,6 +542,34 @@ class CacheManagersTests {
 		@Override
 		public CacheManager cacheManager() {
 			return new CaffeineCacheManager();
+		}
+
+	}
+
+	static class WriteThrough {
+
+		@Bean
+		@SuppressWarnings("unchecked")
+		CacheManager jCache() {
+			Map<String, Object> answers = Map.of("getName", "prices", "getConfiguration",
+					new MutableConfiguration<>().setWriteThrough(true));
+			Object actual = Proxy.newProxyInstance(getClass().getClassLoader(),
+					new Class<?>[] { javax.cache.Cache.class },
+					(proxy, method, arguments) -> answers.get(method.getName()));
+			SimpleCacheManager manager = new SimpleCacheManager();
+			manager.setCaches(List.of(new JCacheCache((javax.cache.Cache<Object, Object>) actual)));
+			return manager;
+		}
+
+	}
+
+	@Configuration
+	@EnableCaching
+	static class WriteThroughBehindAProxy extends WriteThrough implements CachingConfigurer {
+
+		@Override
+		public CacheManager cacheManager() {
+			return new TransactionAwareCacheManagerProxy(jCache());
 		}
 
 	}
