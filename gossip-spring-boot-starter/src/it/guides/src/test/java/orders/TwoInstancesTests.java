@@ -105,9 +105,9 @@ class TwoInstancesTests {
 	}
 
 	@Test
-	void aBulkPublisherThatWaitsForEachBatchIsNotRefused() {
+	void aBulkPublisherWithAPlainLoopIsNotRefused() {
 		Topic<Price> bulk = orders.getBean(GossipCluster.class).topic("bulk", JsonCodec.of(Price.class));
-		orders.getBean(Messages.class).tellAll(bulk, Collections.nCopies(30_500, new Price("tea", 350)));
+		Collections.nCopies(30_500, new Price("tea", 350)).forEach(bulk::publish);
 		assertThat(orders.getBean(GossipNode.class).diagnostics().status().drops()).doesNotContainKey("calls-limit");
 	}
 
