@@ -1,1 +1,2 @@
 -- docs: claimed_at
+-- docs: flag_history

@@ -15,6 +15,8 @@ import io.gossip.Reading;
 import io.gossip.Readings;
 import io.gossip.SharedGauge;
 import io.gossip.boot.TypedValues;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,7 @@ class Sharing {
 		// docs: values.put(
 	}
 
-	// docs: ClusterValueChanged change
+	// docs: change.oldValue(), change.newValue());
 
 	// docs: record CheckoutSettings
 

@@ -2,19 +2,28 @@ package orders;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.gossip.ClusterValues;
+import io.gossip.boot.TypedValues;
+import orders.Sharing.CheckoutSettings;
 import orders.Sharing.SearchRollout;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the recipes of the guide to feature flags. */
 class FlagsTests {
+
+	private static final String DATABASE = "--spring.datasource.url=jdbc:h2:mem:flags;DB_CLOSE_DELAY=-1";
 
 	@Test
 	void aRolloutReachesItsShareOfTheTenantsAndKeepsThemWhenItGrows() {
@@ -31,11 +40,35 @@ class FlagsTests {
 	}
 
 	@Test
+	void aPercentageOutsideItsRangeIsRefusedEvenAsTheFirstValue() {
+		try (ConfigurableApplicationContext context = start("flags", "--gossip.values.store=memory")) {
+			Supplier<SearchRollout> rollout = context.getBean(TypedValues.class).bind("new-search", SearchRollout.class);
+			Function<String, Integer> post = (percent) -> RestClient.create()
+				.post()
+				.uri("http://127.0.0.1:{port}/actuator/gossipvalues/new-search.percent",
+						context.getEnvironment().getProperty("local.server.port"))
+				.body(Map.of("value", percent))
+				.exchange((request, response) -> response.getStatusCode().value());
+			assertThat(List.of("250", "-1", "101", "0", "100", "25").stream().map(post))
+				.containsExactly(400, 400, 400, 204, 204, 204);
+			context.getBean(ClusterValues.class).put("new-search.percent", "250");
+			assertThat(rollout.get().percent()).isEqualTo(25);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, true, true", "false, true, false", "true, false, false" })
+	void duringAMigrationEitherOffStopsTheFeature(boolean oldTool, boolean clusterValue, boolean expected) {
+		var checkout = new MigratingCheckout((flag) -> oldTool, () -> new CheckoutSettings("new", clusterValue, 0));
+		assertThat(checkout.isExpress()).isEqualTo(expected);
+	}
+
+	@Test
 	void theDatabaseGivesAValueToTheNextInstance() {
-		try (ConfigurableApplicationContext first = start()) {
+		try (ConfigurableApplicationContext first = start("jdbc-values", DATABASE)) {
 			first.getBean(ClusterValues.class).put("new-search.percent", "5");
 		}
-		try (ConfigurableApplicationContext next = start()) {
+		try (ConfigurableApplicationContext next = start("jdbc-values", DATABASE)) {
 			assertThat(next.getBean(ClusterValues.class).get("new-search.percent")).contains("5");
 		}
 	}
@@ -45,10 +78,9 @@ class FlagsTests {
 		return IntStream.range(0, 10_000).mapToObj((i) -> "tenant-" + i).filter(rollout::includes).toList();
 	}
 
-	private static ConfigurableApplicationContext start() {
-		return SpringApplication.run(OrdersApplication.class, "--spring.profiles.active=jdbc-values", "--server.port=0",
-				"--gossip.seeds=", "--gossip.transport.port=0", "--gossip.leave.drain-delay=0s",
-				"--spring.datasource.url=jdbc:h2:mem:flags;DB_CLOSE_DELAY=-1");
+	private static ConfigurableApplicationContext start(String profile, String argument) {
+		return SpringApplication.run(OrdersApplication.class, "--spring.profiles.active=" + profile, "--server.port=0",
+				"--gossip.seeds=", "--gossip.transport.port=0", "--gossip.leave.drain-delay=0s", argument);
 	}
 
 }

@@ -3,11 +3,13 @@ package orders;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
 
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.boot.JsonCodec;
+import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
@@ -55,6 +57,12 @@ class OrdersApplicationTests {
 	void noFlagLeaksFromOneTestIntoTheNext(@Autowired ClusterValues values) {
 		assertThat(values.all()).isEmpty();
 		values.put("checkout.flow", "new");
+	}
+
+	@RepeatedTest(2)
+	void noJobStaysPausedForTheNextTest(@Autowired ClusterJobs jobs, @Autowired GossipNode node) {
+		assertThat(node.diagnostics().jobs()).isNotEmpty().allMatch((job) -> job.pause() == null);
+		jobs.pause("report");
 	}
 
 	@Nested

@@ -1,7 +1,10 @@
 package orders;
 
 import io.gossip.GossipCluster;
+import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.values.GossipValuesAutoConfiguration;
+import orders.Sharing.CheckoutSettings;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,6 +24,12 @@ class SliceTests {
 		assertThat(cluster.ownership().owns("importer")).isTrue();
 		cluster.values().put("checkout.flow", "new");
 		assertThat(cluster.values().get("checkout.flow")).contains("new");
+	}
+
+	@Test
+	void aSliceBindsFlagsToARecord(@Autowired GossipCluster cluster, @Autowired TypedValues typedValues) {
+		cluster.values().put("checkout.limit", "7");
+		assertThat(typedValues.bind("checkout", CheckoutSettings.class).get().limit()).isEqualTo(7);
 	}
 
 }
