@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.jobs.JobMemory;
 import io.gossip.internal.jobs.JobRecord;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,8 @@ final class Peers {
 
 	private final long takeoverNanos;
 
+	private final boolean hasQuorum;
+
 	private final Map<NodeId, Peer> present = new TreeMap<>();
 
 	/** The peers that have gone without confirming, until their settling time is over. */
@@ -51,12 +56,13 @@ final class Peers {
 
 	private long version;
 
-	Peers(OwnershipNode node, ReportChannel channel, JobMemory memory, String service, long takeoverNanos) {
+	Peers(OwnershipNode node, ReportChannel channel, JobMemory memory, String service, GossipConfig config) {
 		this.node = node;
 		this.channel = channel;
 		this.memory = memory;
 		this.service = service;
-		this.takeoverNanos = takeoverNanos;
+		this.takeoverNanos = OwnershipEligibility.takeoverNanos(config);
+		this.hasQuorum = config.get(Settings.QUORUM) > 1;
 	}
 
 	boolean isEmpty() {
@@ -78,7 +84,7 @@ final class Peers {
 			}
 			if (status == null || !status.state().isLive() || !isReachable(peer.member)
 					|| (peer.isBackup && !backups.contains(peer.member))) {
-				onGone(nowNanos, peer);
+				onGone(nowNanos, peer, (status != null) ? status.state() : null);
 			}
 		}
 		if (takesPart) {
@@ -98,9 +104,12 @@ final class Peers {
 		return !this.node.view().unreachableZones().contains(member.zone());
 	}
 
-	private void onGone(long nowNanos, Peer peer) {
+	private void onGone(long nowNanos, Peer peer, @Nullable MemberState state) {
 		this.present.remove(peer.member.id());
-		if (peer.takesPart() && (peer.heard == null || peer.heard.mayHoldKeys())) {
+		// Behind a partition, a peer can become a candidate for as long as its lease
+		// lasts.
+		boolean mayHaveLease = this.hasQuorum && state != null && state != MemberState.LEFT;
+		if (peer.takesPart() && (peer.heard == null || peer.heard.mayHoldKeys() || mayHaveLease)) {
 			peer.settledNanos = nowNanos + this.takeoverNanos;
 			this.gone.add(peer);
 			// Its last records may have reached this node, but not its successor.
