@@ -45,6 +45,9 @@ final class Inbox {
 
 	private int earlyBytes;
 
+	/** The first part of {@link #earlyBytes}, which the publisher was told is taken. */
+	private int backlogBytes;
+
 	/** The number of the next message for the listeners. */
 	private long next;
 
@@ -88,6 +91,10 @@ final class Inbox {
 		return this.earlyBytes;
 	}
 
+	int backlogBytes() {
+		return this.backlogBytes;
+	}
+
 	boolean isComplete(long nextNumber) {
 		return this.next >= nextNumber;
 	}
@@ -122,17 +129,19 @@ final class Inbox {
 	}
 
 	/**
-	 * Returns the number below which all messages are delivered, or wait here within a
-	 * limit.
+	 * Extends the backlog as far as the channel allows, and returns the number below
+	 * which all messages are delivered or in it.
 	 */
-	long taken() {
-		long roomBytes = this.channel.shareOfBacklogBytes();
+	long take() {
+		long maxBytes = this.backlogBytes + this.channel.shareOfFreeBacklogBytes();
 		long number = this.next;
+		this.backlogBytes = 0;
 		for (Map.Entry<Long, byte[]> entry : this.early.entrySet()) {
-			roomBytes -= History.ENTRY_BYTES + entry.getValue().length;
-			if (entry.getKey() != number || roomBytes < 0) {
+			int bytes = this.backlogBytes + History.ENTRY_BYTES + entry.getValue().length;
+			if (entry.getKey() != number || bytes > maxBytes) {
 				break;
 			}
+			this.backlogBytes = bytes;
 			number++;
 		}
 		return number;
@@ -181,6 +190,7 @@ final class Inbox {
 		}
 		this.early.clear();
 		this.earlyBytes = 0;
+		this.backlogBytes = 0;
 		this.known = published;
 		this.replayEnd = 0;
 		this.fetches = 0;
@@ -231,6 +241,7 @@ final class Inbox {
 	private byte[] remove(long number) {
 		byte[] payload = Objects.requireNonNull(this.early.remove(number));
 		this.earlyBytes -= History.ENTRY_BYTES + payload.length;
+		this.backlogBytes = Math.max(0, this.backlogBytes - History.ENTRY_BYTES - payload.length);
 		return payload;
 	}
 
@@ -323,6 +334,7 @@ final class Inbox {
 		this.spacing = 1;
 		this.early.clear();
 		this.earlyBytes = 0;
+		this.backlogBytes = 0;
 	}
 
 	void open(long since) {

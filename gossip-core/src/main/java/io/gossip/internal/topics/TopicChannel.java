@@ -159,9 +159,13 @@ final class TopicChannel extends ListenerQueue<Object> {
 		return this.inboxes.values().stream().mapToLong(Inbox::earlyBytes).sum() < History.MAX_BYTES;
 	}
 
-	/** Returns the part of the backlog that each publisher with one may have. */
-	long shareOfBacklogBytes() {
-		return MAX_BACKLOG_BYTES
+	/**
+	 * Returns by how much one inbox may extend its backlog. Only what is free is shared
+	 * out, because a publisher whose share shrank would wait long enough to leave this
+	 * node behind.
+	 */
+	long shareOfFreeBacklogBytes() {
+		return (MAX_BACKLOG_BYTES - this.inboxes.values().stream().mapToLong(Inbox::backlogBytes).sum())
 				/ Math.max(1, this.inboxes.values().stream().filter((inbox) -> inbox.earlyBytes() > 0).count());
 	}
 

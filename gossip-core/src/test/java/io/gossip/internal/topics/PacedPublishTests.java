@@ -143,6 +143,27 @@ class PacedPublishTests {
 	}
 
 	@Test
+	void aSecondPublisherDoesNotMakeTheFirstLeaveASlowListenerBehind() {
+		slowDown(1, Duration.ofMillis(400));
+		burst(0, 15_000);
+		IntStream.range(0, 1500).forEach((i) -> topic(2).publish(-1 + PADDING));
+		burst(15_000, 60_000);
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.missed).isEmpty();
+		assertThat(this.heard.get(1)).hasSize(61_500).filteredOn((number) -> number >= 0).isEqualTo(numbers(60_000));
+	}
+
+	@Test
+	void aSlowListenerThatIsBusyWithOnePublisherLosesNothingOfAnother() {
+		slowDown(1, Duration.ofMillis(400));
+		IntStream.range(0, 15_000).forEach((i) -> topic(2).publish(-1 + PADDING));
+		burst(0, 45_000);
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.missed).isEmpty();
+		assertThat(this.heard.get(1)).hasSize(60_000).filteredOn((number) -> number >= 0).isEqualTo(numbers(45_000));
+	}
+
+	@Test
 	void aHungListenerHoldsUpOneCallAndIsPacedAgainOnceItHasCaughtUp() {
 		hang(1, true);
 		burst(0, 50_000);
