@@ -98,9 +98,12 @@ public abstract class ListenerQueue<E> {
 
 	private void deliverSoon() {
 		if (this.isDraining) {
-			// The check repeats itself for as long as events wait.
+						// Only the first event that waits is worth reading the clock.
 			if (this.queue.size() == 1) {
 				warnIfBlocked();
+			}
+			else {
+				this.check.request();
 			}
 		}
 		else if (!this.isHeld) {
