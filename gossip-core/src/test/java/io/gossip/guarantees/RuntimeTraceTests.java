@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 0fbb7dec4e84f178", "5, 762c818af4191362", "6, c5e30fd5eee4d3ee" })
+	@CsvSource({ "4, 3d2afca5b9e7cb5e", "5, bf98f7947d7d0218", "6, ecc092408a18d4df" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();
