@@ -98,7 +98,7 @@ public abstract class ListenerQueue<E> {
 
 	private void deliverSoon() {
 		if (this.isDraining) {
-						// Only the first event that waits is worth reading the clock.
+			// Only the first event that waits is worth reading the clock.
 			if (this.queue.size() == 1) {
 				warnIfBlocked();
 			}
