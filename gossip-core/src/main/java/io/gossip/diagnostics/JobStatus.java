@@ -61,7 +61,9 @@ public record JobStatus(String name, @Nullable Member owner, boolean awaitsIniti
 	 * @param instance the name of the member that ran the job
 	 * @param outcome how the run has ended
 	 * @param failure the class of the exception or the timeout of a failed run, or null.
-	 * The log of its instance has the rest.
+	 * The log of its instance has the rest. A job counts as failed until a run succeeds,
+	 * so a run that is running or interrupted has the failure of the run before it, which
+	 * can also be {@code abandoned} or {@code unknown cause}.
 	 */
 	public record Run(Instant scheduledTime, Instant startTime, @Nullable Duration duration, String instance,
 			Outcome outcome, @Nullable String failure) {

@@ -73,8 +73,7 @@ public record JobOverview(Scheduler scheduler, JobOwners owners, JobDeclarations
 
 	/** Returns the record of the run that began last, which may have been requested. */
 	public JobRecord lastRun(JobRecord scheduled) {
-		JobRecord requested = this.owners.recordOf(JobRecord.requestId(scheduled.job()));
-		return (requested != null && !requested.started().isBefore(scheduled.started())) ? requested : scheduled;
+		return scheduled.orLater(this.owners.recordOf(JobRecord.requestId(scheduled.job())));
 	}
 
 	/** Returns from when a job is overdue, or null if no run is expected. */

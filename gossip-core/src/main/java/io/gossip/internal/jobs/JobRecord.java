@@ -95,6 +95,28 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 				new Details(this.details.givenTime, failure, isGoingOn));
 	}
 
+	/**
+	 * Returns this record of a running job with the failure of the run before it, if any,
+	 * because a job counts as failed until a run succeeds.
+	 */
+	JobRecord after(JobRecord previous) {
+		String failure = switch (previous.stage) {
+			case DECLARED, SUCCEEDED -> null;
+			case RUNNING -> previous.details.failure;
+			// A record that was restored from a cluster value has no details.
+			case FAILED -> Objects.requireNonNullElse(previous.details.failure, "unknown cause");
+			case ABANDONED -> "abandoned";
+		};
+		return with(new Details(this.details.givenTime, failure, false));
+	}
+
+	/**
+	 * Returns this record of the schedule, or that of a requested run that began later.
+	 */
+	JobRecord orLater(@Nullable JobRecord requested) {
+		return (requested != null && !requested.started.isBefore(this.started)) ? requested : this;
+	}
+
 	/** Returns whether the run goes on for as long as its instance works on the job. */
 	public boolean isUnfinished() {
 		return this.stage == Stage.RUNNING || this.details.isGoingOn;
@@ -125,9 +147,12 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 				this.runner, this.started, this.duration, this.next, this.details);
 	}
 
+	/**
+	 * Returns the record of a run that has ended, without the failure of an earlier one.
+	 */
 	JobRecord ended(Stage outcome, Instant end, Duration took) {
 		return new JobRecord(this.job, outcome, this.time, this.attempt, this.crashes, this.revision, this.runner,
-				end.minus(took), took, this.next, this.details);
+				end.minus(took), took, this.next, new Details(this.details.givenTime, null, false));
 	}
 
 	/** Returns how long a run may be expected to take, or zero if that is not known. */
@@ -211,7 +236,8 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	 * The optional part of a record.
 	 *
 	 * @param givenTime the time that a requested run receives, or null
-	 * @param failure the class of the exception or the timeout of a failed run, or null
+	 * @param failure the class of the exception or the timeout of a failed run, or null.
+	 * A running record has that of the run before it.
 	 * @param isGoingOn whether a run has yet to return after its timeout
 	 */
 	public record Details(@Nullable Instant givenTime, @Nullable String failure, boolean isGoingOn) {

@@ -70,11 +70,12 @@ final class JobRuns {
 	}
 
 	/** The record is written first, because the job may end this process at once. */
-	void begin(Declaration job, JobRecord last, JobRecord running) {
+	void begin(Declaration job, JobRecord last, JobRecord next) {
 		JobHost.Permit permit = this.host.tryBegin(job.name());
 		if (permit == null) {
 			return;
 		}
+		JobRecord running = next.after(last.orLater(this.host.recordOf(JobRecord.requestId(job.name()))));
 		this.counters.countJobRun(job.name(), running.isRequested() ? 0 : logLateness(job, last, running));
 		this.unfinished.add(running);
 		Run run = new Run(job, running, permit);

@@ -182,6 +182,49 @@ class JobControlTests {
 	}
 
 	@Test
+	void aFailureStaysThroughRequestedScheduledAndRepeatedRunsUntilOneSucceeds() {
+		this.isHeld = true;
+		start(3, EVERY_MINUTE, null);
+		this.fleet.runUntil(minute(1.1));
+		assertThatLastRunIs(JobStatus.Outcome.RUNNING, null);
+		this.held.get(0).completeExceptionally(new IOException());
+		other().runNow("job");
+		this.fleet.run(1);
+		assertThatLastRunIs(JobStatus.Outcome.RUNNING, "java.io.IOException");
+		this.held.get(1).completeExceptionally(new IllegalStateException());
+		this.fleet.runUntil(minute(2.1));
+		assertThatLastRunIs(JobStatus.Outcome.RUNNING, "java.lang.IllegalStateException");
+		this.fleet.crash(owner());
+		this.fleet.runUntil(minute(2.9));
+		assertThat(this.times).endsWith(minute(2), minute(2));
+		assertThatLastRunIs(JobStatus.Outcome.RUNNING, "java.lang.IllegalStateException");
+		this.held.get(3).complete(null);
+		this.fleet.run(1);
+		assertThatLastRunIs(JobStatus.Outcome.SUCCEEDED, null);
+		this.fleet.runUntil(minute(3.1));
+		assertThatLastRunIs(JobStatus.Outcome.RUNNING, null);
+	}
+
+	@Test
+	void aJobStaysFailedDuringTheRunAfterAnAbandonedOne() {
+		this.isHeld = true;
+		start(3, NEXT_YEAR, null);
+		other().runNow("job");
+		this.fleet.run(1);
+		this.fleet.crash(owner());
+		this.fleet.run(40);
+		assertThatLastRunIs(JobStatus.Outcome.ABANDONED, null);
+		other().runNow("job");
+		this.fleet.run(1);
+		assertThatLastRunIs(JobStatus.Outcome.RUNNING, "abandoned");
+	}
+
+	private void assertThatLastRunIs(JobStatus.Outcome outcome, String failure) {
+		assertThat(statuses()).extracting((job) -> job.lastRun().outcome(), (job) -> job.lastRun().failure())
+			.containsOnly(tuple(outcome, failure));
+	}
+
+	@Test
 	void aSecondPauseKeepsTheTimeInstanceAndUserOfTheFirstAndTheGaugeCountsFromThere() {
 		start(2, EVERY_MINUTE, null);
 		MeterRegistry registry = new SimpleMeterRegistry();

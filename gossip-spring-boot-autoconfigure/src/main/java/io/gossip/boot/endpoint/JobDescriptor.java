@@ -42,7 +42,8 @@ record JobDescriptor(String name, @Nullable String owner, boolean awaitsInitialD
 	 * @param durationMillis how long it took, or null if it has not finished
 	 * @param instance the name of the member that ran it
 	 * @param outcome how it has ended
-	 * @param failure the class of its exception or its timeout, or null
+	 * @param failure the class of its exception or its timeout, or null. A run that is
+	 * running or interrupted has the failure of the run before it
 	 */
 	record Run(Instant scheduledTime, Instant startTime, @Nullable Long durationMillis, String instance,
 			JobStatus.Outcome outcome, @Nullable String failure) {
