@@ -3,6 +3,7 @@ package io.gossip.boot.endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -192,7 +193,8 @@ class GossipPageInBrowserIT {
 			browser.await("#headline", "1 job failedReports.send: see Jobs.");
 			browser.await("#jobs tr + tr", "Archive.runonesucceeded");
 			assertThat(browser.text("#jobs tbody tr")).startsWith("Reports.sendone failed")
-				.endsWith("IllegalStateExceptionon onein 24 hfixed rate 24h");
+				.containsPattern(
+						"IllegalStateException at [-\\d :]+ UTC on onein 24 h at [-\\d :]+ UTCfixed rate 24h$");
 			assertThat(browser.text("#side")).startsWith("2 jobs: 1 failed");
 			TestNode.cluster(one).jobs().pause("Archive.run");
 			browser.await("#jobs tr + tr", "paused ");
@@ -270,7 +272,7 @@ class GossipPageInBrowserIT {
 			browser.save(SCREENS.resolve("live-node-gone.png"), false);
 			assertThat(browser.evaluate("document.querySelector('#headline a').href").asString())
 				.isEqualTo("http://127.0.0.1:" + two.getEnvironment().getProperty("local.server.port")
-						+ "/actuator/gossip#table");
+						+ "/actuator/gossip#table&member=two");
 		}
 	}
 
@@ -288,6 +290,21 @@ class GossipPageInBrowserIT {
 			open(one);
 			browser.await("#side", "two rejoined");
 			assertThat(browser.text("#side")).doesNotContain("restart");
+		}
+	}
+
+	@Test
+	void aNewNodeSaysInItsHeadlineThatAnOlderOneKnowsMore() {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
+			Instant started = Instant
+				.parse(TestNode.cluster(one).localMember().metadata().get(ServiceMetadata.STARTED));
+			TestNode.await("a later second", () -> Instant.now().isAfter(started.plusSeconds(1)));
+			try (ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one))) {
+				open(two);
+				browser.await("#headline", "This node knows nothing from before its start at ");
+				assertThat(browser.text("#headline")).endsWith("Ask an older instance: one.");
+				browser.save(SCREENS.resolve("live-new-node.png"), false);
+			}
 		}
 	}
 

@@ -104,7 +104,7 @@ class PageModelIT {
 	}
 
 	@Test
-	void aFailureCountsForTenMinutes() {
+	void aFailureCountsForAsLongAsTheMapShowsIt() {
 		String script = """
 				allAlive();
 				Object.assign(answer.members[0], { state: 'FAILED', since: ago(%d) });
@@ -112,7 +112,110 @@ class PageModelIT {
 				return [cluster.facts[0].title, figures(cluster)[0].value, figures(cluster)[0].of].join(' ');
 				""";
 		assertThat(evaluate(script.formatted(9))).isEqualTo("orders-1 failed 11 of 12");
-		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are healthy 11 false");
+		assertThat(evaluate(script.formatted(11))).isEqualTo("orders-1 failed 11 of 12");
+	}
+
+	@Test
+	void anOldFailureGivesWayToNewsButStaysInTheHeadline() {
+		GossipDescriptor answer = SampleCluster.withLongNames("node-%d");
+		browser.open(server.add("old", answer), 1440, 900, false, """
+				const parse = JSON.parse;
+				JSON.parse = (text) => {
+					const answer = parse(text);
+					answer.members[3].since = '2026-03-04T05:00:00Z';
+					answer.members[2].availability = 'EJECTED';
+					return answer;
+				};""");
+		browser.await("#headline h2", "node-102 does not answer calls");
+		String headline = browser.text("#headline");
+		browser.open(url, 1440, 900, false);
+		browser.await("#headline", "does not answer");
+		assertThat(headline).endsWith("Also: 2 jobs failed and 1 job is overdue. Also: node-103 failed.");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			Recovered | 1 | payments-1 answered after all; 2 times, first at 06:09:56 UTC
+			Failed    | 2 | 2 members failed; The first at 06:09:56 UTC
+			""")
+	void aMergedEventHasItsCountAndItsFirstTime(String kind, int second, String expected) {
+		assertThat(evaluate("""
+				const { story } = await import('./gossip/page/story.js');
+				const events = [1, %d].map((i) => answer.members[i])
+					.map(({ id, name: member }, i) => ({ kind: '%s', id, member, time: ago(i / 10) }));
+				return story(read(answer), events).map(({ who, what, merged }) => `${who} ${what}; ${merged}`).join();
+				""".formatted(second, kind))).isEqualTo(expected);
+	}
+
+	@Test
+	void aMemberThatThisNodeHasFoundDidNotBeginThen() {
+		assertThat(evaluate("""
+						const { details } = await import('./gossip/page/side.js');
+						const { id, name: member, metadata } = answer.members[1];
+						metadata['gossip.started'] = ago(60);
+						answer.events = [{ kind: 'Joined', change: 'found', id, member, time: ago(0.2) }];
+						const cluster = read({ ...answer, members: [answer.members[1]] });
+						const picture = times(cluster, 900, true);
+						const left = (selector) => Math.min(...[...picture.querySelectorAll(selector)]
+							.map((path) => parseFloat(path.getAttribute('d').slice(1))));
+						const history = details(cluster, cluster.members[0]).at(-1).textContent;
+				return `${left('.life.alive') - left('.grid')} ${history}`;
+						""")).startsWith("0 ").endsWith("payments-1 was already running when this node found it");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "5, 'start at 06:09:02 UTC. Ask an older instance: gateway-1.'", "1, ''" })
+	void aNodeSaysWhereItsKnowledgeBeginsOnlyIfAnotherIsOlder(int minutes, String expected) {
+		assertThat(evaluate("""
+				const { beginning } = await import('./gossip/page/side.js');
+				const { html } = await import('./gossip/page/dom.js');
+				[1, 1, %d].forEach((minutes, i) => answer.members[i].metadata['gossip.started'] = ago(minutes));
+				return html('p', {}, beginning(read(answer))).textContent.replace(/.* before its /, '');
+				""".formatted(minutes))).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			0     | running for 3 s since 06:09:59 UTCin 30 s at 06:10:32 UTC
+			60000 | was running since 06:09:59 UTCwas due at 06:10:32 UTC
+			""")
+	void aJobThatRunsAfterAFailureShowsBothWithClockTimes(int staleMillis, String expected) {
+		assertThat(evaluate("""
+					allAlive();
+					const lastRun = { outcome: 'RUNNING', startTime: ago(0.05), instance: 'orders-1',
+						failure: 'timeout of 1.5s, but completed after all' };
+					answer.jobs = [{ name: 'Sync.run', owner: 'orders-1', lastRun, runningMillis: 3000,
+				nextTime: ago(-0.5) }];
+					const cluster = read(answer, %d);
+					return cluster.facts[0].title + jobs(cluster).querySelector('tbody').textContent;
+					""".formatted(staleMillis)))
+			.isEqualTo("1 job failedSync.runorders-1 an earlier run failedtimeout of 1.5s, but completed after all"
+					+ expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, waits for its storeThis node has not read", "4, waits for its storeorders-2 has not read",
+			"1, has no owner" })
+	void aJobWaitsForTheStoreOfAnInstanceOfItsOwnService(int member, String expected) {
+		assertThat(evaluate("""
+				answer.members[%d].metadata['gossip.values'] = 'unread';
+				answer.jobs = [{ name: 'Outbox.poll' }];
+				return jobs(read(answer)).querySelector('[data-column=Owner]').textContent.trim();
+				""".formatted(member))).startsWith(expected);
+	}
+
+	@Test
+	void aSearchTakesSpacesColonsAndPortsAndEnterPrefersAName() {
+		assertThat(evaluate("""
+				const { bestMatch } = await import('./gossip/page/model.js');
+				answer.members[7].metadata['gossip.http.port'] = '9443';
+				answer.members[2].metadata.calls = 'quotes-1';
+				answer.members[1].name = 'my-quotes-1';
+				return ['state = failed', 'state:failed', 'State: failed', '9443', 'port=9443', '10.0.0.8:9443',
+					'10.0.0.8:7946', 'quotes-1', 'quotes-', 'state:left', 'eu :9443']
+					.map((query) => bestMatch(read(answer).members, query)?.name).join();
+				""")).isEqualTo(
+				"gateway-3,gateway-3,gateway-3,quotes-2,quotes-2,quotes-2,quotes-2,quotes-1,my-quotes-1,,quotes-2");
 	}
 
 	@ParameterizedTest

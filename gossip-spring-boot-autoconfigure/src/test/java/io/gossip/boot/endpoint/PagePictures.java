@@ -20,7 +20,7 @@ final class PagePictures {
 
 	private static final int HEIGHT = 800;
 
-	private static final int LOW_HEIGHT = 540;
+	private static final int LOW_HEIGHT = 560;
 
 	/**
 	 * The last bits of each colour. Nobody sees them, but they take a quarter of the

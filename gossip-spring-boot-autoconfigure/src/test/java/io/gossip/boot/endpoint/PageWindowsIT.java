@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,6 +38,26 @@ class PageWindowsIT {
 				return left >= 0 && right <= innerWidth && top >= Math.max(0, box.top - 9)
 					&& bottom <= Math.min(innerHeight, box.bottom) + 1;
 			};
+			""";
+
+	private static final int[][] WINDOWS = { { 390, 720 }, { 1024, 768 }, { 1366, 650 }, { 1920, 1080 } };
+
+	/** Lists the elements that are too narrow for their content. */
+	private static final String TOO_NARROW = """
+			[...document.querySelectorAll('html, body, body :not(svg *, input)')]
+				.filter((each) => each.clientWidth > 0 && each.scrollWidth > each.clientWidth + 1)
+				.map((each) => `${each.tagName}#${each.id} ${each.scrollWidth} > ${each.clientWidth}`).join()
+			""";
+
+	/** Lists the addresses, versions and times that take more than one line. */
+	private static final String BROKEN_NUMBERS = """
+			[...document.querySelectorAll('body :not(svg *)')].flatMap((each) => [...each.childNodes])
+				.flatMap((node) => [...node.data?.matchAll(/\\d+([.,:]\\d+)+/g) ?? []].filter(({ 0: text, index }) => {
+					const range = new Range();
+					range.setStart(node, index);
+					range.setEnd(node, index + text.length);
+					return !node.parentNode.matches('#spoken') && range.getClientRects().length > 1;
+				})).map(([text]) => text).join()
 			""";
 
 	private static PageServer server;
@@ -83,7 +104,7 @@ class PageWindowsIT {
 	@ParameterizedTest
 	@MethodSource("windows")
 	void aFailedMemberIsInSightAndNothingOverflows(String names, int size) {
-		for (int[] window : new int[][] { { 390, 720 }, { 1024, 768 }, { 1366, 650 }, { 1920, 1080 } }) {
+		for (int[] window : WINDOWS) {
 			String screen = "window-" + names + "-" + size + "-" + window[0];
 			open(SampleCluster.withFailure(size, NAMES.get(names)), window[0], window[1], false);
 			browser.save(Path.of("target", "screens", screen + "-light.png"), false);
@@ -112,6 +133,73 @@ class PageWindowsIT {
 
 	private static void assertThatItIsNoWiderThan(int width) {
 		assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(width);
+		assertThat(browser.evaluate(TOO_NARROW).asString()).as("what scrolls sideways at " + width).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "-7d9f8b6c5d-x2%d", "@10.244.113.%d:7946" })
+	void withLongNamesNoElementOfAnyViewScrollsSidewaysAndNoNumberIsBroken(String suffix) {
+		for (int[] window : WINDOWS) {
+			open(SampleCluster.withLongNames("payments-reconciliation-worker" + suffix), window[0], window[1], false);
+			for (String view : List.of("map", "jobs", "caches", "table", "member")) {
+				if (view.equals("member")) {
+					browser.evaluate("document.querySelector('#table td').click()");
+				}
+				else {
+					browser.choose(view);
+				}
+				String screen = "long-" + (suffix.contains("@") ? "default-" : "pods-") + window[0] + "-" + view;
+				browser.save(Path.of("target", "screens", screen + ".png"), false);
+				assertThatItIsNoWiderThan(window[0]);
+				assertThat(browser.evaluate(BROKEN_NUMBERS).asString()).as("broken numbers in " + screen).isEmpty();
+			}
+			assertThat(browser.evaluate("source.clientHeight").asInt()).as("two lines at most").isLessThan(45);
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
+	void onAPhoneAWholeRowOpensItsMemberAndClosingReturnsToTheRow() {
+		open(SampleCluster.deployment(120, true), 390, 720, false);
+		browser.choose("table");
+		assertThat(browser.text("#table thead")).isEqualTo("StateNameAddressSinceServiceVersion");
+		browser.evaluate("document.querySelector('#table > button').click()");
+		assertThat(browser.evaluate("table.querySelectorAll('tbody tr').length").asInt()).isEqualTo(120);
+		String cell = "#table tr:nth-child(9) [data-column=Address]";
+		browser
+			.evaluate("{ const cell = document.querySelector('" + cell + "'); cell.scrollIntoView(); cell.click(); }");
+		assertThat(browser.text("#side")).contains(browser.text(cell));
+		assertThat(isVisible("#side .title")).isTrue();
+		assertThat(isVisible(cell)).isFalse();
+		browser.evaluate("document.querySelector('#side button').click()");
+		assertThat(browser.text("#side .title")).isEmpty();
+		assertThat(browser.evaluate("document.querySelector('" + cell + "').getBoundingClientRect().top").asInt())
+			.isBetween(-1, 1);
+	}
+
+	@Test
+	void aLinkHasTheViewTheMemberAndTheSearchAsText() {
+		String name = "<i>a&b=#%%+\u00e4-%d";
+		open(SampleCluster.withFailure(3, name), 390, 720, false);
+		browser.choose("table");
+		browser.evaluate("search.value = '<i>a&b=#%+ 101'; search.dispatchEvent(new Event('input')); search.focus()");
+		press("Enter");
+		String link = browser.evaluate("location.href").asString();
+		assertThat(link).containsPattern("#table&member=[\\w%-]+&search=[\\w%+]+$");
+		browser.open(link, 390, 720, false, IS_VISIBLE);
+		browser.await("#side .title", name.formatted(101));
+		assertThat(isVisible("#side .title")).isTrue();
+		assertThat(browser.evaluate("search.value").asString()).isEqualTo("<i>a&b=#%+ 101");
+		assertThat(browser.evaluate("document.querySelectorAll('#table tbody tr, i').length").asInt()).isOne();
+		press("Escape");
+		assertThat(browser.evaluate("location.hash").asString()).isEqualTo("#table");
+
+		browser.evaluate("location.hash = 'member='; document.querySelector('#side li [data-open]').click()");
+		assertThat(browser.text("#side .title")).as("after a link that was cut").isNotEmpty();
+		browser.evaluate("location.hash = '%E0%A4&&=&member=<i>%E0%&search=%22(%5C=%22%5Cx%'");
+		browser.await("#side", "This node knows no member named <i>");
+		assertThat(browser.text("#nothing:not([hidden])")).isNotEmpty();
+		assertThat(browser.errors()).isEmpty();
 	}
 
 	@Test

@@ -145,31 +145,58 @@ final class SampleCluster {
 					.toList());
 	}
 
-	/** The first job has failed, the second hangs, and the fifth is paused. */
+	/**
+	 * Long names of the cluster, service, zones and members, with content for all views.
+	 * The last member has failed, and one job runs again after a timeout.
+	 * @param pattern the members' names, with a format specifier for the number
+	 */
+	static GossipDescriptor withLongNames(String pattern) {
+		SampleCluster cluster = new SampleCluster("payments-production");
+		for (int i = 0; i < 4; i++) {
+			cluster.add(String.format(Locale.ROOT, pattern, 100 + i), "eu-central-1" + "abc".charAt(i % 3),
+					"payments-reconciliation-worker", Duration.ofHours(2));
+		}
+		cluster.fail(3, 4000, 1);
+		cluster.addJobsAndCaches(List.of("Invoices.send", "Outbox.poll", "Carts.expire",
+				"SubscriptionRenewalScheduler.sendRemindersForExpiringPlans", "Rates.download"));
+		String owner = cluster.members.get(1).name();
+		JobDescriptor.Run run = new JobDescriptor.Run(NOW.minusSeconds(3), NOW.minusSeconds(3), null, owner,
+				Outcome.RUNNING, "timeout of 10s, but completed after all");
+		cluster.jobs.add(0, new JobDescriptor("Bank.reconcile", owner, false, run, NOW.plusSeconds(17), 0,
+				"fixed rate 20s, timeout 10s", 3000L, null));
+		return cluster.describe(0);
+	}
+
 	private static GossipDescriptor service(String prefix, List<String> jobs) {
 		SampleCluster cluster = new SampleCluster("shop");
 		for (int i = 0; i < 3; i++) {
 			cluster.add(prefix + (i + 1), "", "orders", Duration.ofHours(2));
 		}
 		cluster.restart(2, 960_000);
+		cluster.addJobsAndCaches(jobs);
+		return cluster.describe(0);
+	}
+
+	/** The first job has failed, the second hangs, and the fifth is paused. */
+	private void addJobsAndCaches(List<String> jobs) {
+		List<String> names = this.members.stream().map(MemberDescriptor::name).toList();
 		for (int i = 0; i < jobs.size(); i++) {
 			boolean hangs = i == 1;
 			Instant start = NOW.minusSeconds(180 + 300L * i);
-			JobDescriptor.Run run = new JobDescriptor.Run(start, start, hangs ? null : cluster.random.nextLong(3000),
-					prefix + (1 + i % 2), hangs ? Outcome.RUNNING : (i == 0) ? Outcome.FAILED : Outcome.SUCCEEDED,
+			JobDescriptor.Run run = new JobDescriptor.Run(start, start, hangs ? null : this.random.nextLong(3000),
+					names.get(i % 2), hangs ? Outcome.RUNNING : (i == 0) ? Outcome.FAILED : Outcome.SUCCEEDED,
 					(i == 0) ? "java.net.SocketTimeoutException" : null);
 			boolean isPaused = i == 4;
-			cluster.jobs.add(new JobDescriptor(jobs.get(i), (i % 3 == 2) ? prefix + 3 : run.instance(), false, run,
+			this.jobs.add(new JobDescriptor(jobs.get(i), (i % 3 == 2) ? names.get(2) : run.instance(), false, run,
 					isPaused ? null : start.plusSeconds(hangs ? 60 : 3600L * (i + 1)), hangs ? 420_000 : 0,
 					hangs ? "fixed rate 1m" : "fixed rate " + (i + 1) + "h, timeout 10m", hangs ? 480_000L : null,
-					isPaused ? new JobStatus.Pause(NOW.minusSeconds(600), prefix + 1, "operator") : null));
+					isPaused ? new JobStatus.Pause(NOW.minusSeconds(600), names.get(0), "operator") : null));
 		}
-		cluster.caches = new CachesDescriptor(
+		this.caches = new CachesDescriptor(
 				List.of(new CachesDescriptor.Shared("prices", 3, 3, List.of(), Map.of("requested", 2L), 1204, 2377),
 						new CachesDescriptor.Shared("products", 3, 3, List.of(), Map.of(), 86, 190),
-						new CachesDescriptor.Shared("users", 3, 2, List.of(prefix + 3), Map.of(), 12, 9)),
+						new CachesDescriptor.Shared("users", 3, 2, List.of(names.get(2)), Map.of(), 12, 9)),
 				List.of("carts"));
-		return cluster.describe(0);
 	}
 
 	/** An ordinary morning: restarts, two failures and a false alarm. */
@@ -219,8 +246,11 @@ final class SampleCluster {
 
 	private void add(String member, String zone, String service, Duration age) {
 		int i = this.members.size();
-		String address = (this.name.equals("sample")) ? "127.0.0.1:" + (7946 + i)
-				: "10.0." + i / 250 + "." + (1 + i % 250) + ":7946";
+		String address = switch (this.name) {
+			case "sample" -> "127.0.0.1:" + (7946 + i);
+			case "payments-production" -> "10.244.113." + (100 + i) + ":7946";
+			default -> "10.0." + i / 250 + "." + (1 + i % 250) + ":7946";
+		};
 		this.members.add(new MemberDescriptor(NodeId.ofName(this.name, member).toString(), member, address, zone,
 				MemberState.ALIVE, Availability.AVAILABLE, true, false, NOW.minus(age), null, 1, "00c0ffee", 1,
 				new TreeMap<>(Map.of(ServiceMetadata.HTTP_PORT, "8080", ServiceMetadata.SERVICE, service, "version",

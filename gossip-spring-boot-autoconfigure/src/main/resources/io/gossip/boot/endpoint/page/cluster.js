@@ -2,10 +2,11 @@
 
 import { html, icon, show } from './dom.js';
 import { keepingFocus } from './focus.js';
+import { changeLink, readLink } from './link.js';
 import { find, isRing, map, next } from './map.js';
-import { figures, look, matches, read, STATES } from './model.js';
+import { bestMatch, figures, isRecent, look, matches, read, STATES } from './model.js';
 import { caches, jobs } from './sheets.js';
-import { details, happened, others } from './side.js';
+import { beginning, details, happened, others } from './side.js';
 import { ROWS, table } from './table.js';
 import { shorten } from './text.js';
 import { times } from './times.js';
@@ -25,7 +26,7 @@ const box = (id) => document.getElementById(id);
 const SHEETS = { jobs, caches };
 
 /** What the page shows. */
-const state = { view: 'map', sort: 'State', rows: ROWS, query: '', places: [] };
+const state = { view: 'map', sort: 'State', rows: ROWS, places: [] };
 
 /** Asks the node. It leaves out what has not changed since the last answer. */
 async function ask() {
@@ -49,6 +50,7 @@ async function ask() {
 
 async function keepAsking() {
 	const name = shorten(state.answer?.node.name ?? 'This node');
+	const isFirst = !state.answer;
 	if (!document.hidden) {
 		state.problem = await ask().catch(() => ({ title: `${name} does not answer` }));
 	}
@@ -57,11 +59,17 @@ async function keepAsking() {
 	}
 	setTimeout(keepAsking, state.answer?.members.length > LARGE ? 3000 : 1000);
 	keepingFocus(draw);
+	if (isFirst && state.open) {
+		revealDetails();
+	}
 }
 
 function draw() {
 	const { cluster, problem } = state;
-	offerViews(cluster);
+	const link = readLink();
+	const open = cluster?.named.get(link.member);
+	Object.assign(state, { open: open?.id, query: link.search });
+	offerViews(cluster, link.view);
 	// Read before the page changes, or the browser would have to lay it out once more.
 	const width = box('times').clientWidth;
 	document.body.className = problem ? 'stale' : '';
@@ -70,23 +78,25 @@ function draw() {
 	}
 	const age = span(performance.now() - state.answeredAt);
 	const last = () => [` You see what it knew ${age} ago.`, others(cluster)];
-	const [fact, also] = problem ? [{ symbol: 'failed', title: problem.title, text: [problem.text, cluster && last()] }]
+	const [fact, ...more] = problem ? [{ symbol: 'failed', title: problem.title, text: [problem.text, cluster && last()] }]
 		: cluster.facts;
+	const also = more.filter(({ symbol }, i) => i === 0 || symbol === 'failed').map(({ title }) => ` Also: ${title}.`);
+	const isNew = !problem && cluster.self && isRecent(cluster.self);
 	document.title = `${fact.title} · ${cluster?.cluster ?? 'Gossip'}`;
 	// Unlike the text of the headline, its title has no age that would be read out every second.
 	show(box('spoken'), new Text(fact.title));
 	show(box('outdated'), problem && cluster && new Text(`Out of date by ${age}`));
 	box('headline').className = fact.symbol;
 	show(box('headline'), icon(fact.symbol, 34), html('div', {}, html('h2', {}, fact.title),
-		html('p', {}, fact.text, also && html('em', {}, ` Also: ${also.title}.`))));
+		html('p', {}, fact.text, html('em', {}, also), isNew && beginning(cluster))));
 	if (cluster) {
 		const { node, time } = cluster;
 		box('name').textContent = cluster.cluster;
-		box('source').textContent = `as ${shorten(node.name ?? 'this node')} sees it · ${time.slice(11, 19)} UTC`;
+		show(box('source'), html('span', {}, `as ${shorten(node.name ?? 'this node')} sees it · `),
+			html('span', { class: 'whole' }, `${time.slice(11, 19)} UTC`));
 		show(box('figures'), figures(cluster).map(({ value, of, text, isBad }) => html('div', { class: isBad && 'bad' },
 			html('dt', {}, text), html('dd', {}, value, of && html('small', {}, ` ${of}`)))));
-		const open = [...cluster.named.values()].find((member) => member.id === state.open);
-		show(box('side'), open ? details(cluster, open) : happened(cluster));
+		show(box('side'), open ? details(cluster, open) : happened(cluster, link.member));
 		if (SHEETS[state.view]) {
 			show(box(state.view), SHEETS[state.view](cluster));
 		}
@@ -99,9 +109,9 @@ function draw() {
 }
 
 /** Offers the views that have content, and reveals the one in the page's address, or else the map. */
-function offerViews(cluster) {
+function offerViews(cluster, wanted) {
 	const hasContent = { map: true, table: true, jobs: cluster?.jobs.length, caches: cluster?.caches.shared.length };
-	state.view = Object.keys(hasContent).find((view) => hasContent[view] && location.hash === `#${view}`) ?? 'map';
+	state.view = Object.keys(hasContent).find((view) => hasContent[view] && view === wanted) ?? 'map';
 	for (const choice of box('choice').children) {
 		const { view } = choice.dataset;
 		choice.hidden = !hasContent[view];
@@ -147,28 +157,45 @@ function set(change) {
 	}
 }
 
-/** Opens the details of a member, or closes them. On a phone they lie below the screen. */
-function inspect(id) {
-	set({ open: id });
-	if (id) {
-		box('side').scrollTop = 0;
-		box('side').scrollIntoView({ block: 'nearest' });
-	}
+/** Changes the view, the open member or the search. */
+function go(change) {
+	changeLink(change);
+	set({});
 }
 
-/** Puts a view into the page's address. Assigning `location.hash` would scroll to the section of that name. */
-function choose(view) {
-	history.replaceState(null, '', view === 'map' ? location.pathname + location.search : `#${view}`);
-	set({});
+/** On a phone, the details lie below the screen. */
+function revealDetails() {
+	box('side').scrollTop = 0;
+	box('side').scrollIntoView({ block: 'nearest' });
+}
+
+/** Opens the details of a member, or closes them and returns to where they were opened. */
+function inspect(id) {
+	const wasOpen = state.open;
+	if (id && !(wasOpen && box('side').contains(document.activeElement))) {
+		state.scrolled = scrollY;
+	}
+	go({ member: [...state.cluster?.named.values() ?? []].find((member) => member.id === id)?.name });
+	if (state.open) {
+		revealDetails();
+	}
+	else if (wasOpen) {
+		scrollTo(0, state.scrolled ?? 0);
+	}
 }
 
 function search(query) {
 	box('search').value = query;
-	set({ query: query.trim(), rows: ROWS });
-	if (query && SHEETS[state.view]) {
-		choose('map');
-	}
+	state.rows = ROWS;
+	go({ search: query.trim(), ...(query && SHEETS[state.view] && { view: 'map' }) });
 }
+
+function followLink() {
+	box('search').value = readLink().search;
+	set({});
+}
+
+const addRows = () => set({ rows: Math.min(state.rows + ROWS, state.cluster.members.length) });
 
 /** Says which member is below the pointer or the cursor. */
 function tell(member, x, y) {
@@ -205,12 +232,12 @@ on('map', 'keydown', (event) => {
 on('search', 'input', ({ target }) => search(target.value));
 on('search', 'keydown', ({ key }) => {
 	if (key === 'Enter' && state.query) {
-		inspect(state.cluster?.members.find((member) => matches(member, state.query))?.id);
+		inspect(bestMatch(state.cluster?.members ?? [], state.query)?.id);
 	}
 });
 on('table', 'scroll', ({ target }) => {
 	if (target.scrollTop + target.clientHeight > target.scrollHeight - 400) {
-		set({ rows: Math.min(state.rows + ROWS, state.cluster.members.length) });
+		addRows();
 	}
 });
 document.addEventListener('keydown', (event) => {
@@ -219,17 +246,22 @@ document.addEventListener('keydown', (event) => {
 		box('search').focus();
 	}
 	else if (event.key === 'Escape') {
-		state.open = undefined;
+		inspect();
 		search('');
 	}
 });
 document.addEventListener('click', ({ target }) => {
-	const { open, sort, find: query, view } = target.closest('button')?.dataset ?? {};
+	// A whole row opens its member, unless the click has selected text.
+	const row = getSelection().isCollapsed ? target.closest('#table tr') : undefined;
+	const { open, sort, find: query, view, more } = (target.closest('button') ?? row?.querySelector('[data-open]'))?.dataset ?? {};
 	if (query) {
 		search(box('search').value === query ? '' : query);
 	}
 	else if (view) {
-		choose(view);
+		go({ view });
+	}
+	else if (more) {
+		addRows();
 	}
 	else if (sort) {
 		set({ sort });
@@ -254,5 +286,6 @@ on('theme', 'click', () => {
 	storage['gossip.theme'] = root.theme;
 });
 addEventListener('resize', () => set({}));
-addEventListener('hashchange', () => set({}));
+addEventListener('hashchange', followLink);
+followLink();
 keepAsking();

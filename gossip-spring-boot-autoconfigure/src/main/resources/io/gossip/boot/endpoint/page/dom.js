@@ -10,10 +10,12 @@ function create(element, attributes, children) {
 	return element;
 }
 
-/** Lets a name such as orders@10.0.0.7:7946 wrap after its @ or an IPv6 address, instead of within the port. */
+/** Lets a name such as orders@10.0.0.7:7946 wrap after its @ or an IPv6 address, and no text within a number. */
 function wrappable(child) {
-	const parts = typeof child === 'string' ? child.split(/(?<=[@\]])/) : [];
-	return parts.length > 1 ? html('span', {}, parts.map((part, i) => [i > 0 && html('wbr', {}), part])) : child;
+	const parts = typeof child === 'string' ? child.split(/([@\]]|\b\d[\d.]{0,3} (?:m?s|min|h|d)\b|\d[\d.,:]{1,19}\d)/) : [];
+	const span = (attributes, children) => create(document.createElement('span'), attributes, children);
+	const marked = (part) => (part.length > 1 ? span({ class: 'whole' }, [part]) : [part, html('wbr', {})]);
+	return parts.length > 1 ? span({}, parts.map((part, i) => (i % 2 ? marked(part) : part))) : child;
 }
 
 /** Returns a new HTML element. Children are elements or text. */

@@ -29,14 +29,14 @@ export function look({ state, availability, tcpFails }) {
 		: { symbol: state.toLowerCase(), word: STATES[state], rank: { SUSPECT: 0, FAILED: 1, LEFT: 98 }[state] ?? 99 };
 }
 
-/** After ten minutes, a failure is no headline any more, and a member that left is no longer on the map. */
+/** After ten minutes, a failure gives way to all other news, and a member that left is no longer on the map. */
 const RECENT_MILLIS = 600_000;
 
 /** The threshold of the alert GossipJobOverdue. */
 const OVERDUE_MILLIS = 300_000;
 
-/** The words of a search: key="whole value", key=beginning, or any text. */
-const WORDS = /([^\s=]+)=(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
+/** The words of a search: key="whole value", key=beginning, the same with a colon or spaces, or any text. */
+const WORDS = /([^\s=]+(?=\s*=)|[^\s=:]+)\s*[=:]\s*(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
 
 /** Compares texts, and numbers in them by their value. */
 export const byName = new Intl.Collator('en', { numeric: true }).compare;
@@ -60,7 +60,8 @@ export function read(answer, staleMillis = 0) {
 	const members = all.filter((member) => member.state !== 'LEFT' || isRecent(member));
 	const zones = new Map(answer.zones.map((zone) => [zone.name, { ...zone, members: [] }]));
 	members.forEach((member) => zones.get(member.zone)?.members.push(member));
-	const cluster = { ...answer, now, members, heard, named: new Map(all.map((member) => [member.name, member])),
+	const cluster = { ...answer, now, members, heard, isStale: staleMillis > 0, self: all.find(({ isSelf }) => isSelf),
+		named: new Map(all.map((member) => [member.name, member])),
 		zones: [...zones.values()].filter((zone) => zone.members.length).sort((a, b) => byName(a.name, b.name)) };
 	if (!['JOINING', 'JOINED'].includes(answer.node.phase)) {
 		// Outside the cluster, a node knows neither who runs its jobs nor who shares its caches.
@@ -100,7 +101,10 @@ function withoutReplaced(members) {
 	return members.filter((member) => !isGone(member) || last.get(member.name) === member);
 }
 
-const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;
+export const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;
+
+/** Returns when a member's process has started, or NaN. */
+export const startOf = (member) => Date.parse(member?.metadata['gossip.started']);
 
 /** Returns the name of a member's service, or an empty text. */
 export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
@@ -108,15 +112,26 @@ export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
 /** Returns the labels that the application has given a member. */
 export const labelsOf = ({ metadata }) => Object.entries(metadata).filter(([key]) => !key.startsWith('gossip.'));
 
-/** Returns whether a member has all words of a search: in its name, zone, state, address, service or labels. */
+/** Returns whether a member has all words of a search: in its name, zone, state, address, ports, service or labels. */
 export function matches(member, query) {
 	const { name, zone, address, id, state, metadata } = member;
+	const ports = Object.keys(metadata).filter((key) => /^gossip\..+\.port$/.test(key))
+		.flatMap((key) => [['port', metadata[key]], ['address', address.replace(/\d+$/, '') + metadata[key]]]);
 	const fields = [...Object.entries({ name, zone, address, id, service: serviceOf(member), state: STATES[state] }),
-		['state', look(member).word], ...labelsOf(member)];
-	return [...query.toLowerCase().matchAll(WORDS)].every(([word, key, whole, start]) => (key === undefined
-		? fields.some(([, value]) => value.toLowerCase().includes(word))
-		: [...fields, ...Object.entries(metadata)].some(([each, value]) => each.toLowerCase() === key
-			&& (whole ? JSON.stringify(value).toLowerCase() === whole : value.toLowerCase().startsWith(start)))));
+		['state', look(member).word], ...ports, ...labelsOf(member)];
+	const has = (text) => fields.some(([, value]) => value.toLowerCase().includes(text));
+	// What looks like key:value may also be an address.
+	return [...query.toLowerCase().matchAll(WORDS)].every(([word, key, whole, start]) => word.split(/\s+/).every(has)
+		|| [...fields, ...Object.entries(metadata)].some(([each, value]) => each.toLowerCase() === key
+			&& (whole ? JSON.stringify(value).toLowerCase() === whole : value.toLowerCase().startsWith(start))));
+}
+
+/** Returns the member that a search means: the one of that name, else one with most of the words in its name. */
+export function bestMatch(members, query) {
+	const text = query.toLowerCase();
+	const score = (name) => (name === text) + text.split(/\s+/).filter((word) => name.includes(word)).length;
+	return members.filter((member) => matches(member, query))
+		.sort((a, b) => score(b.name.toLowerCase()) - score(a.name.toLowerCase()))[0];
 }
 
 /** Returns ", all in eu-1" or ", 8 of them in eu-1", if that is worth saying. */
@@ -153,9 +168,10 @@ function* facts(cluster) {
 			text: (accusers.length ? `Suspected by ${list(accusers)}. ` : '')
 				+ `Without an answer, ${suspects.length === 1 ? 'it is' : 'they are'} declared failed.` };
 	}
-	const failed = reached.filter((member) => member.state === 'FAILED' && isRecent(member) && !silent.includes(member));
-	if (failed.length) {
-		yield { symbol: 'failed', title: who(failed, 'failed'), text: whyFailed(cluster, failed) };
+	const failed = reached.filter((member) => member.state === 'FAILED' && !silent.includes(member));
+	const failure = failed.length > 0 && { symbol: 'failed', title: who(failed, 'failed'), text: whyFailed(cluster, failed) };
+	if (failed.some(isRecent)) {
+		yield failure;
 	}
 	const calls = [...withoutCalls(reached)];
 	yield* calls.filter(({ symbol }) => symbol !== 'idle');
@@ -170,9 +186,13 @@ function* facts(cluster) {
 	}
 	yield* calls.filter(({ symbol }) => symbol === 'idle');
 	yield* jobFacts(cluster);
+	if (failure && !failed.some(isRecent)) {
+		yield failure;
+	}
 }
 
-export const hasFailed = ({ lastRun }) => ['FAILED', 'ABANDONED'].includes(lastRun?.outcome);
+/** A job counts as failed until a run succeeds: an unfinished run has the failure of the one before it. */
+export const hasFailed = ({ lastRun }) => ['FAILED', 'ABANDONED'].includes(lastRun?.outcome) || Boolean(lastRun?.failure);
 
 export const isOverdue = ({ overdueMillis }) => overdueMillis > OVERDUE_MILLIS;
 
@@ -246,8 +266,7 @@ export function cause({ processEnded, accuser, suspectedMillis, confirmations })
 
 /** Returns the five figures: a value, what it is part of, and what it means. */
 export function figures({ node, status, members, zones, spread }) {
-	const known = members.filter((member) => member.state !== 'LEFT' && (member.state !== 'FAILED' || isRecent(member)))
-		.length;
+	const known = members.filter((member) => member.state !== 'LEFT').length;
 	const alive = members.filter((member) => member.state === 'ALIVE' && !member.isCut).length;
 	const noun = Math.max(alive, known) === 1 ? 'member' : 'members';
 	const agree = Math.floor(100 * (1 - status.divergence));

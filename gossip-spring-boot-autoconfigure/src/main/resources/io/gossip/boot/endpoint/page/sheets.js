@@ -1,10 +1,10 @@
 // Shows the jobs and the caches, with one row for each.
 
 import { html, icon } from './dom.js';
-import { byName, hasFailed, isOverdue, needsAttention } from './model.js';
+import { byName, hasFailed, isOverdue, needsAttention, serviceOf } from './model.js';
 import { opener } from './side.js';
-import { fit } from './text.js';
-import { ago, count, digits, duration, span } from './words.js';
+import { fit, shorten } from './text.js';
+import { ago, clock, count, digits, duration, span } from './words.js';
 
 /** Returns a table. Each cell knows its column, because a narrow window shows the cells one below the other. */
 const sheet = (rows, columns) => html('table', {},
@@ -12,56 +12,75 @@ const sheet = (rows, columns) => html('table', {},
 	html('tbody', {}, rows.map((row) => html('tr', {}, Object.entries(columns)
 		.map(([name, cell]) => html('td', { 'data-column': name }, html('div', {}, cell(row))))))));
 
-const status = (text, isProblem, title) => html('span', { class: isProblem && 'problem', title },
+const status = (text, isProblem) => html('span', { class: isProblem && 'problem' },
 	isProblem && [icon('trouble', 14), ' '], text);
 
 const dim = (text) => html('span', { class: 'dim' }, text);
 
+/** Returns the time by which to find a run in a log, because an age is rounded. */
+const at = (word, millis, now) => [' ', html('time', {}, `${word} ${clock(millis, now)}`)];
+
+/** Shortens an instance's name. Of a default name, the whole address stays. */
+const brief = (name, width) => name.match(/@(.+:\d+)$/)?.[1] ?? fit(name, width);
+
 /** Returns the scheduled jobs of this node's service, worst first. */
 export function jobs(cluster) {
-	const { jobs: all, named, now } = cluster;
+	const { jobs: all, named } = cluster;
 	const rank = (job) => (needsAttention(job) ? 0 : job.pause ? 1 : 2);
 	return sheet([...all].sort((a, b) => rank(a) - rank(b) || byName(a.name, b.name)), {
 		Job: ({ name }) => html('b', {}, name.split(/(?<=\.)/).map((part) => [part, html('wbr', {})])),
 		Owner: (job) => (job.owner ? opener(job.owner, named) : job.pause ? dim('–')
 			: job.awaitsInitialDelay ? dim('waits for its initial delay') : withoutOwner(job, cluster)),
-		'Last run': (job) => (job.lastRun ? lastRun(job, now) : dim('has not run yet')),
-		'Next run': (job) => [nextRun(job, now), job.schedule && html('small', {}, job.schedule)]
+		'Last run': (job) => (job.lastRun ? lastRun(job, cluster) : dim('has not run yet')),
+		'Next run': (job) => [nextRun(job, cluster), job.schedule && html('small', {}, job.schedule)]
 	});
 }
 
 /** A node that has just started is no cause for alarm, because it has yet to learn who else could run the job. */
-function withoutOwner(job, { node, members, ownership: { ineligibleReason: reason } }) {
-	const isStarting = node.phase === 'JOINING' || reason?.startsWith('it is waiting')
-		|| members.some(({ isSelf, availability }) => isSelf && availability === 'STARTING');
+function withoutOwner(job, { node, members, self, ownership: { ineligibleReason: reason } }) {
+	const unread = self && [self, ...members].find((member) => member.state === 'ALIVE'
+		&& serviceOf(member) === serviceOf(self) && member.metadata['gossip.values'] === 'unread');
+	if (unread) {
+		return [status('waits for its store', isOverdue(job)),
+			html('small', {}, `${unread.isSelf ? 'This node' : shorten(unread.name)} has not read the table of cluster values`)];
+	}
+	const isStarting = node.phase === 'JOINING' || reason?.startsWith('it is waiting') || self?.availability === 'STARTING';
 	return [isStarting && !isOverdue(job) ? dim('not decided yet') : status('has no owner', true),
 		(reason || isStarting) && html('small', {}, `This node ${(reason ?? 'it is joining').replace(/^it /, '')
 			.replace(/^fewer/, 'waits, because fewer')}`)];
 }
 
 /** Names the instance if the run has failed or it is not the owner, because that is where to look for the log. */
-function lastRun(job, now) {
+function lastRun(job, { now, isStale }) {
 	const { outcome, startTime, scheduledTime, durationMillis, instance, failure } = job.lastRun;
-	const text = Number.isFinite(job.runningMillis)
-		? `${outcome === 'RUNNING' ? 'running' : 'failed, but running'} for ${span(job.runningMillis)}`
-		: `${outcome.toLowerCase()} ${ago(Math.max(0, now - Date.parse(startTime)) - (durationMillis ?? 0))}`;
-	return [status(text, hasFailed(job), `scheduled for ${scheduledTime}`),
-		failure && html('small', { title: failure }, failure.replace(/.*\./, '')),
-		html('small', { title: instance }, hasFailed(job) || instance !== job.owner ? `on ${fit(instance, 185)}`
-			: Number.isFinite(durationMillis) && `took ${duration(durationMillis)}`)];
+	const time = Date.parse(startTime) + (durationMillis ?? 0);
+	const isRunning = Number.isFinite(job.runningMillis);
+	const running = isStale ? 'was running' : `running for ${span(job.runningMillis)}`;
+	const text = isRunning ? `${outcome === 'RUNNING' ? '' : 'failed, but '}${running}` : `${outcome.toLowerCase()} ${ago(now - time)}`;
+	const isEarlier = Boolean(failure) && ['RUNNING', 'INTERRUPTED'].includes(outcome);
+	const isFailure = hasFailed(job) && !isEarlier;
+	const cause = failure && html('small', { title: failure }, failure.replace(/^([\w$]+\.)+/, ''));
+	const run = html('div', { title: `scheduled for ${scheduledTime}` }, status(text, isFailure));
+	const where = isFailure || instance !== job.owner ? ` on ${brief(instance, isFailure ? 185 : 115)}`
+		: Number.isFinite(durationMillis) && `, took ${duration(durationMillis)}`;
+	return [isEarlier ? [status('an earlier run failed', true), cause, run] : [run, cause],
+		html('small', { title: instance }, at(isRunning ? 'since' : 'at', time, now), where)];
 }
 
-function nextRun(job, now) {
+function nextRun(job, { now, isStale }) {
 	const { nextTime, overdueMillis, awaitsInitialDelay, pause } = job;
 	if (pause) {
-		return [html('span', { title: pause.since }, html('b', {}, 'paused'), ` ${ago(Math.max(0, now - Date.parse(pause.since)))}`),
-			html('span', { title: pause.instance }, pause.user ? ` by ${pause.user}` : ` on ${fit(pause.instance, 120)}`)];
+		return [html('b', {}, 'paused'), html('span', { title: pause.instance },
+			pause.user ? ` by ${pause.user}` : ` on ${brief(pause.instance, 120)}`), at('since', Date.parse(pause.since), now)];
 	}
+	const time = Date.parse(nextTime);
 	if (overdueMillis >= 1000) {
-		return status(`${isOverdue(job) ? 'overdue by' : 'due for'} ${span(overdueMillis)}`, isOverdue(job), nextTime);
+		const isLate = isOverdue(job);
+		return [status(`${isStale ? 'was ' : ''}${isLate ? 'overdue by' : 'due for'} ${span(overdueMillis)}`, isLate),
+			nextTime && at('due at', time, now)];
 	}
-	return nextTime && !awaitsInitialDelay ? status(`in ${span(Math.max(0, Date.parse(nextTime) - now))}`, false, nextTime)
-		: dim('–');
+	const text = time - now >= 500 ? `in ${span(time - now)}` : isStale ? 'was due' : 'due';
+	return nextTime && !awaitsInitialDelay ? [text, at('at', time, now)] : dim('–');
 }
 
 /** Returns the caches of this node. Nothing is marked as a problem, because instances differ during a deployment. */

@@ -1,7 +1,7 @@
 // Shows what happened, or everything about one member.
 
 import { button, html, icon, svg } from './dom.js';
-import { hasFailed, isOverdue, labelsOf, look, services, STATES } from './model.js';
+import { hasFailed, isOverdue, labelsOf, look, services, startOf, STATES } from './model.js';
 import { story } from './story.js';
 import { shorten } from './text.js';
 import { ago, clock, count, digits, span } from './words.js';
@@ -29,20 +29,29 @@ function linkTo({ metadata, address }, text) {
 	return HOST_AND_PORT.test(place) && html('a', { href, rel: 'noreferrer' }, text);
 }
 
-/** Returns links to the pages of some members, for when this node does not answer. */
-export function others(cluster) {
-	const links = cluster.members.filter((member) => !member.isSelf && member.state === 'ALIVE').slice(0, 30)
-		.map((member) => linkTo(member, shorten(member.name))).filter(Boolean).slice(0, 3);
-	return links.length > 0 && [' Ask another: ', links.map((link, i) => [i > 0 && ', ', link]), '.'];
+/** Returns links to the pages of some members, for what this node cannot tell. */
+export function others({ members }, text = 'Ask another', most = 3) {
+	const links = members.filter((member) => !member.isSelf && member.state === 'ALIVE').slice(0, 30)
+		.map((member) => linkTo(member, shorten(member.name))).filter(Boolean).slice(0, most);
+	return links.length > 0 && [` ${text}: `, links.map((link, i) => [i > 0 && ', ', link]), '.'];
 }
 
-/** Returns the warnings of this node, its jobs, what happened, and what runs. */
-export const happened = (cluster) => [
+/** Says where this node's knowledge begins if older members may know more, such as a failure, and offers the oldest. */
+export function beginning({ members, self, now }) {
+	const older = members.filter((member) => startOf(member) < startOf(self)).sort((a, b) => startOf(a) - startOf(b));
+	return older.length > 0 && [` This node knows nothing from before its start at ${clock(startOf(self), now)}.`,
+		others({ members: older }, 'Ask an older instance', 1)];
+}
+
+/** Returns the warnings of this node, its jobs, what happened, and what runs. A link may name an unknown member. */
+export const happened = (cluster, unknown) => [
+	unknown !== '' && html('p', { class: 'warning' }, icon('trouble'), `This node knows no member named ${shorten(unknown)}.`),
 	cluster.status.warnings.filter((warning) => warning !== cluster.facts[0].text)
 		.map((warning) => html('p', { class: 'warning' }, icon('trouble'), warning)),
 	cluster.jobs.length > 0 && jobSummary(cluster),
 	html('h2', {}, 'What happened'),
 	lines(cluster, cluster.events),
+	html('p', { class: 'dim' }, beginning(cluster)),
 	html('h2', {}, 'What runs'),
 	html('ul', {}, services(cluster).slice(0, MAX_LISTED).map(running)),
 	owners(cluster),
@@ -102,11 +111,11 @@ function running({ name, versions, size }) {
 			versions.length === 1 && names.length === 1 && 'version ', names));
 }
 
-function lines(cluster, events) {
-	const all = story(cluster, events).map(({ symbol, id, who, what, why, at }) => html('li', {}, icon(symbol),
+function lines(cluster, events, member) {
+	const all = story(cluster, events, member).map(({ symbol, id, who, what, why, at, merged }) => html('li', {}, icon(symbol),
 		html('div', {}, when(at, cluster.now),
 			id ? button({ 'data-open': id, title: who }, shorten(who, 64)) : html('b', {}, who), ` ${what}`,
-			why && html('small', {}, why))));
+			why && html('small', {}, why), merged && html('small', {}, merged))));
 	return all.length ? html('ul', {}, all) : html('p', { class: 'dim' }, 'Nothing since this node started');
 }
 
@@ -141,6 +150,6 @@ export function details(cluster, member) {
 		html('dl', {}, [...Object.entries(facts), ...labels, ['id', id]].filter(([, value]) => value)
 			.map(([name, value]) => html('div', {}, html('dt', {}, name), html('dd', {}, value)))),
 		html('h2', {}, 'Its history'),
-		lines(cluster, cluster.events.filter((event) => event.id === id && !event.kind.startsWith('Zone')))
+		lines(cluster, cluster.events.filter((event) => event.id === id && !event.kind.startsWith('Zone')), member)
 	];
 }

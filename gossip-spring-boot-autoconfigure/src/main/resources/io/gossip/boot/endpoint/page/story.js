@@ -1,7 +1,7 @@
 // Turns single events into a story: events that belong together become one line.
 
-import { cause, changeOf, REASONS, where } from './model.js';
-import { count, list } from './words.js';
+import { cause, changeOf, REASONS, startOf, where } from './model.js';
+import { clock, count, list } from './words.js';
 
 /** A member that comes back within this time after it left has restarted. */
 const RESTART_MILLIS = 120_000;
@@ -19,7 +19,7 @@ const KINDS = {
 	back: ['joined', 'is back', 'are back'],
 	restart: ['joined', 'restarted'],
 	rejoin: ['joined', 'rejoined'],
-	found: ['alive'],
+	found: ['alive', 'was already running when this node found it'],
 	ready: ['alive', 'is ready', 'are ready'],
 	...Object.fromEntries(Object.entries(REASONS)
 		.map(([reason, [symbol, , ...words]]) => [changeOf(reason), [symbol, ...words]])),
@@ -85,19 +85,27 @@ export function grouped(list, belongs) {
 	return groups;
 }
 
-/** Returns the lines of the story, newest first: a symbol, who, what, why and when. */
-export function story(cluster, events) {
+/** Returns the lines of the story, newest first: a symbol, who, what, why and when. It may be that of one member. */
+export function story(cluster, events, member) {
 	const belongs = (group, { kind, at, event }) => group[0].kind === kind
 		&& group[0].event.processEnded === event.processEnded && group.at(-1).at - at < GAP_MILLIS;
-	return grouped(entries(events), belongs).map((group) => line(cluster, group));
+	return grouped(entries(events), belongs)
+		.map((group) => ({ ...line(cluster, group, member), merged: merged(group, cluster.now) }));
 }
 
-function line(cluster, group) {
+/** Returns what a line would hide of its events: how many they are, and when the first one was. */
+function merged(group, now) {
+	const [first, last] = [group.at(-1), group[0]].map(({ at }) => clock(at, now));
+	const isRepeated = new Set(group.map(({ subject }) => subject)).size < group.length;
+	return isRepeated ? `${count(group.length, 'time')}, first at ${first}` : first !== last && `The first at ${first}`;
+}
+
+function line(cluster, group, member) {
 	const { kind, symbol, at, event } = group[0];
 	const [, one, many = one] = KINDS[kind];
 	const names = [...new Set(group.map((entry) => entry.subject))].sort();
 	const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
-	if (kind === 'found') {
+	if (kind === 'found' && !member) {
 		return { symbol, at, who: 'This node', what: `${arrival(cluster, at)}found ${count(names.length, 'member')}`,
 			why: list(names) + where(members) };
 	}
@@ -112,12 +120,11 @@ function line(cluster, group) {
 }
 
 /** Returns how this node came to find members that were there before it. */
-function arrival({ members }, at) {
-	const metadata = members.find(({ isSelf }) => isSelf)?.metadata ?? {};
-	if (at - Date.parse(metadata['gossip.started']) > RESTART_MILLIS) {
+function arrival({ self }, at) {
+	if (at - startOf(self) > RESTART_MILLIS) {
 		return '';
 	}
-	return at >= Date.parse(metadata['gossip.rejoined']) ? 'rejoined and ' : 'started and ';
+	return at >= Date.parse(self?.metadata['gossip.rejoined']) ? 'rejoined and ' : 'started and ';
 }
 
 function explain(kind, event) {

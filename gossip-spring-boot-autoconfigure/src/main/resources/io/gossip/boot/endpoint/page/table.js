@@ -24,16 +24,17 @@ const COLUMNS = {
 	Version: brief(({ metadata }) => metadata.version ?? '')
 };
 
-/** Returns the first rows of the members, sorted by a column. */
+/** Returns the first rows of the members, sorted by a column. A column that is empty for all is left out. */
 export function table(members, sort, rows, open) {
 	const [key] = COLUMNS[sort];
 	const sorted = [...members].sort((a, b) => byName(key(a), key(b))).slice(0, rows);
+	const columns = Object.entries(COLUMNS).filter(([, [text]]) => !members.length || members.some(text));
 	return [
 		html('table', {},
-			html('thead', {}, html('tr', {}, Object.keys(COLUMNS).map((name) => html('th', { scope: 'col',
+			html('thead', {}, html('tr', {}, columns.map(([name]) => html('th', { scope: 'col',
 				'aria-sort': name === sort && 'ascending' }, button({ 'data-sort': name }, name))))),
 			html('tbody', {}, sorted.map((member) => html('tr', { class: member.id === open && 'chosen' },
-				Object.values(COLUMNS).map(([text, cell = text]) => html('td', {}, cell(member))))))),
-		html('p', { class: 'dim' }, members.length > rows && `${digits(members.length - rows)} more: scroll down`)
+				columns.map(([name, [text, cell = text]]) => html('td', { 'data-column': name }, html('div', {}, cell(member)))))))),
+		members.length > rows && button({ 'data-more': true }, `Show more (${digits(members.length - rows)} left)`)
 	];
 }

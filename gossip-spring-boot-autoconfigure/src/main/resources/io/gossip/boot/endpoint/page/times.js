@@ -1,6 +1,7 @@
 // Draws the time line: a lane for each member of a small cluster, else for each zone.
 
 import { svg, symbol } from './dom.js';
+import { startOf } from './model.js';
 import { entries, grouped } from './story.js';
 import { fit, widthOf } from './text.js';
 import { digits, span } from './words.js';
@@ -65,9 +66,11 @@ function changed(members, shown) {
 /** Draws the states of one member: a bar for each, and a symbol at each change. */
 function life({ events, now }, member, x, y) {
 	const own = events.filter(({ id, kind }) => id === member.id && STATE_AFTER[kind]).reverse();
-	const first = own[0]?.kind ?? 'none';
+	// A member that this node has found did not begin then, but at its own start.
+	const first = own[0]?.change === 'found' ? 'found' : own[0]?.kind ?? 'none';
 	let state = { Joined: 'left', Recovered: 'suspect', none: member.state.toLowerCase() }[first] ?? 'alive';
-	let from = x(own.length ? Infinity : member.sinceMillis ?? Infinity);
+	const start = first === 'found' && startOf(member) < Date.parse(own[0].time) ? startOf(member) : -Infinity;
+	let from = x(own.length ? now - start : member.sinceMillis ?? Infinity);
 	const bar = (to) => to > from && svg('path', { class: `life ${state}`, d: `M${from} ${y}H${to}` });
 	const bars = [];
 	const symbols = [];
