@@ -196,6 +196,17 @@
 			<artifactId>spring-boot-webflux</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- for the login to the page. Without Spring Boot's module for it, it secures no other test. -->
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-config</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-web</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- Only the script with the accessibility rules, which a browser runs. Selenium itself is not needed. -->
 		<dependency>
 			<groupId>com.deque.html.axe-core</groupId>
