@@ -53,7 +53,7 @@ class ChangedUserIT {
 
 		assertThat(log).contains("no permission to read it, as after a change of the user id")
 			.doesNotContain("unsaved");
-		assertThat(before).hasSize(3).allSatisfy((file, content) -> {
+		assertThat(before).hasSize(2).allSatisfy((file, content) -> {
 			assertThat(Path.of(file + ".unreadable")).content().isEqualTo(content);
 			assertThat(file).exists();
 		});

@@ -215,7 +215,8 @@ class StateDirectoryIT {
 		first.start();
 		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();
 		first.cluster().values().put("checkout", "off");
-		first.cluster().jobs().schedule("job", (time) -> time.plus(Duration.ofDays(1)), (time) -> {
+		// A rarer job would add its last run to the values.
+		first.cluster().jobs().schedule("job", (time) -> time.plus(Duration.ofMinutes(4)), (time) -> {
 		});
 		StateFile file = file("n");
 		StateFile.Entries values = StateFile.Entries.ofValues(this.directory,
