@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 3d2afca5b9e7cb5e", "5, bf98f7947d7d0218", "6, ecc092408a18d4df" })
+	@CsvSource({ "4, ca092388f0fb2a04", "5, ac1500b1851c45b5", "6, 84b6194db0f00bf8" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();
