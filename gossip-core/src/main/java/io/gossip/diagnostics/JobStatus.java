@@ -63,7 +63,8 @@ public record JobStatus(String name, @Nullable Member owner, boolean awaitsIniti
 	 * @param failure the class of the exception or the timeout of a failed run, or null.
 	 * The log of its instance has the rest. A job counts as failed until a run succeeds,
 	 * so a run that is running or interrupted has the failure of the run before it, which
-	 * can also be {@code abandoned} or {@code unknown cause}.
+	 * can also be {@code abandoned} or {@code unknown cause}. That run may have been on
+	 * another instance, and its failure can be missing, as after a stop of all members.
 	 */
 	public record Run(Instant scheduledTime, Instant startTime, @Nullable Duration duration, String instance,
 			Outcome outcome, @Nullable String failure) {
