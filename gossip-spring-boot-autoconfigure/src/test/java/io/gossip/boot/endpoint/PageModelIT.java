@@ -150,17 +150,17 @@ class PageModelIT {
 	@Test
 	void aMemberThatThisNodeHasFoundDidNotBeginThen() {
 		assertThat(evaluate("""
-						const { details } = await import('./gossip/page/side.js');
-						const { id, name: member, metadata } = answer.members[1];
-						metadata['gossip.started'] = ago(60);
-						answer.events = [{ kind: 'Joined', change: 'found', id, member, time: ago(0.2) }];
-						const cluster = read({ ...answer, members: [answer.members[1]] });
-						const picture = times(cluster, 900, true);
-						const left = (selector) => Math.min(...[...picture.querySelectorAll(selector)]
-							.map((path) => parseFloat(path.getAttribute('d').slice(1))));
-						const history = details(cluster, cluster.members[0]).at(-1).textContent;
+				const { details } = await import('./gossip/page/side.js');
+				const { id, name: member, metadata } = answer.members[1];
+				metadata['gossip.started'] = ago(60);
+				answer.events = [{ kind: 'Joined', change: 'found', id, member, time: ago(0.2) }];
+				const cluster = read({ ...answer, members: [answer.members[1]] });
+				const picture = times(cluster, 900, true);
+				const left = (selector) => Math.min(...[...picture.querySelectorAll(selector)]
+					.map((path) => parseFloat(path.getAttribute('d').slice(1))));
+				const history = details(cluster, cluster.members[0]).at(-1).textContent;
 				return `${left('.life.alive') - left('.grid')} ${history}`;
-						""")).startsWith("0 ").endsWith("payments-1 was already running when this node found it");
+				""")).startsWith("0 ").endsWith("payments-1 was already running when this node found it");
 	}
 
 	@ParameterizedTest
@@ -181,14 +181,14 @@ class PageModelIT {
 			""")
 	void aJobThatRunsAfterAFailureShowsBothWithClockTimes(int staleMillis, String expected) {
 		assertThat(evaluate("""
-					allAlive();
-					const lastRun = { outcome: 'RUNNING', startTime: ago(0.05), instance: 'orders-1',
-						failure: 'timeout of 1.5s, but completed after all' };
-					answer.jobs = [{ name: 'Sync.run', owner: 'orders-1', lastRun, runningMillis: 3000,
-				nextTime: ago(-0.5) }];
-					const cluster = read(answer, %d);
-					return cluster.facts[0].title + jobs(cluster).querySelector('tbody').textContent;
-					""".formatted(staleMillis)))
+				allAlive();
+				const lastRun = { outcome: 'RUNNING', startTime: ago(0.05), instance: 'orders-1',
+					failure: 'timeout of 1.5s, but completed after all' };
+				answer.jobs = [{ name: 'Sync.run', owner: 'orders-1', lastRun, runningMillis: 3000,
+					nextTime: ago(-0.5) }];
+				const cluster = read(answer, %d);
+				return cluster.facts[0].title + jobs(cluster).querySelector('tbody').textContent;
+				""".formatted(staleMillis)))
 			.isEqualTo("1 job failedSync.runorders-1 an earlier run failedtimeout of 1.5s, but completed after all"
 					+ expected);
 	}
