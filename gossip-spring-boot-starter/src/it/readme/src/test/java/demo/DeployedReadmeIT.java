@@ -36,6 +36,10 @@ class DeployedReadmeIT {
 
 	private static final String AS_GRANDCHILD = MARK + "(\"$@\"; true); true";
 
+	/** The other example projects leave values in the common home, of which a node with another key warns. */
+	@TempDir
+	static Path home;
+
 	private static Lab lab;
 
 	private static List<Lab.Host> hosts;
@@ -69,7 +73,7 @@ class DeployedReadmeIT {
 
 	/** The environment is empty, because that of the build may name a cloud platform. */
 	private static Instance start(int host, String script, String... arguments) {
-		ChildProcess.Command command = ChildProcess.java("-jar", "target/demo-1.jar")
+		ChildProcess.Command command = ChildProcess.java("-Duser.home=" + home, "-jar", "target/demo-1.jar")
 			.arguments(arguments)
 			.through("unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", script, "sh")
 			.through("env", "-i", "PATH=" + System.getenv("PATH"));
