@@ -29,7 +29,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private static final long MAX_QUEUED_BYTES = 1 << 24;
 
-	/** So much of what waits in the inboxes does not slow its publishers down. */
+	/** How many bytes may wait in the inboxes before their publishers are slowed down. */
 	private static final int MAX_BACKLOG_BYTES = History.MAX_BYTES / 2;
 
 	private final String name;
