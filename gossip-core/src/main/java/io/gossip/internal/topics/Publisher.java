@@ -162,7 +162,10 @@ final class Publisher {
 		if (audience != null) {
 			audience.forEach((member) -> expectFrom(member, this.version - 1));
 			sendDirectly(nowNanos, audience, channel.name(), message);
-			this.messenger.countBatched((payloads.size() - 1) * audience.size(), 0);
+						if (payloads.size() > 1) {
+				this.messenger.countBatched((payloads.size() - 1) * audience.size(), 0);
+			}
+
 		}
 		else if (fitsBroadcast(channel.name(), message)) {
 			this.messenger.broadcast(channel.name(), message);
