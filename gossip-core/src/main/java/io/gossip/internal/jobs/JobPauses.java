@@ -74,8 +74,13 @@ public final class JobPauses {
 		return UUID.nameUUIDFromBytes((service + "\0" + job).getBytes(StandardCharsets.UTF_8)).toString();
 	}
 
+	/** Returns the id of a job of this node's service. */
+	String idOf(String job) {
+		return idOf(this.service, job);
+	}
+
 	JobPause of(String job) {
-		ClusterValue value = this.store.values.isEmpty() ? null : this.store.values.get(idOf(this.service, job));
+		ClusterValue value = this.store.values.isEmpty() ? null : this.store.values.get(idOf(job));
 		return (value != null) ? JobPause.of(value, this.scheduler.now()) : JobPause.NEVER;
 	}
 
@@ -138,7 +143,7 @@ public final class JobPauses {
 		// Even without a change this is a write, which beats one that has yet to arrive.
 		String value = isPaused ? JobPause.paused((active != null) ? active.since() : now)
 				: JobPause.resumed((active != null) ? now : before.skippedUntil());
-		String unsaved = this.store.writer.write(idOf(this.service, name), value, user);
+		String unsaved = this.store.writer.write(idOf(name), value, user);
 		Change change = new Change(name, of(name).changed(), isPaused);
 		String unconfirmed = this.calls.<Optional<String>>call((result) -> awaitOwner(change, result)).orElse(null);
 		String problem = Stream.of(unconfirmed, unsaved).filter(Objects::nonNull).collect(Collectors.joining(" "));

@@ -39,8 +39,6 @@ public final class SavedRuns {
 
 	private static final int MAX_RUNNER_BYTES = 64;
 
-	private final String service;
-
 	private final JobOverview overview;
 
 	private final JobHost host;
@@ -51,8 +49,7 @@ public final class SavedRuns {
 
 	private final Map<String, Slot> slots = new HashMap<>();
 
-	public SavedRuns(String service, JobOverview overview, JobHost host, Store store, Warnings warnings) {
-		this.service = service;
+	public SavedRuns(JobOverview overview, JobHost host, Store store, Warnings warnings) {
 		this.overview = overview;
 		this.host = host;
 		this.store = store;
@@ -83,7 +80,7 @@ public final class SavedRuns {
 	}
 
 	private Slot slotOf(Declaration job) {
-		return this.slots.computeIfAbsent(job.name(), (name) -> new Slot(JobPauses.idOf(this.service, name)));
+		return this.slots.computeIfAbsent(job.name(), (name) -> new Slot(this.overview.pauses().idOf(name)));
 	}
 
 	private void restore(Declaration job, JobRecord known, JobRecord saved) {
