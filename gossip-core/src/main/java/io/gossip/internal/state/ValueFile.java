@@ -67,7 +67,9 @@ final class ValueFile implements ValueStore {
 	/** Returns false if there is no file, or it has nothing but the last runs of jobs. */
 	boolean mayHaveValues() {
 		try {
-			return !read().entries().stream().allMatch(Values::isRun);
+			// Reading sets a damaged file aside.
+			boolean existed = exists();
+			return !read().entries().stream().allMatch(Values::isRun) || (existed && !exists());
 		}
 		catch (IOException ex) {
 			return true;

@@ -1,6 +1,7 @@
 package io.gossip.internal.state;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.gossip.config.ValueStorage;
 import io.gossip.diagnostics.JobStatus;
@@ -244,6 +246,25 @@ class SavedRunsTests {
 				new ValueSites(this.database, sites.stateDirectory(), home, "", true), ValueStorage.JDBC));
 		assertThat(moved.cluster().values().all()).containsOnlyKeys("flag");
 		assertThat(savedRuns()).isEqualTo(madeUp);
+	}
+
+	@Test
+	void aDamagedFileInTheDirectoryKeepsTheTableFromTakingOverTheOlderHome(@TempDir Path home) throws IOException {
+		start(this.database.node("orders", null, new ValueSites(null, null, home, "", true), ValueStorage.FILE));
+		this.node.cluster().values().put("charging", "on");
+		this.database.stop(this.node);
+		Path state = home.resolve("state");
+		start(this.database.node("orders", null, new ValueSites(null, state, home.resolve("other"), "", true),
+				ValueStorage.FILE));
+		this.node.cluster().values().put("charging", "off");
+		this.database.stop(this.node);
+		try (Stream<Path> files = Files.list(state)) {
+			Files.writeString(files.filter((file) -> file.toString().endsWith(".values")).findAny().orElseThrow(),
+					"damaged");
+		}
+		start(this.database.node("orders", null, new ValueSites(this.database, state, home, "", true),
+				ValueStorage.JDBC));
+		assertThat(this.node.cluster().values().all()).isEmpty();
 	}
 
 	@Test
