@@ -9,21 +9,11 @@ import io.gossip.Member;
  *
  * @param origin the member that sent the message
  * @param topic what the message is about
- * @param payload the content; the constructor copies the array
+ * @param payload the content, which is not copied, and which nobody may change
  * @param kind how the message was sent
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record GossipMessage(Member origin, String topic, byte[] payload, Kind kind) {
-
-	public GossipMessage {
-		payload = payload.clone();
-	}
-
-	/** Returns a copy of the content. */
-	@Override
-	public byte[] payload() {
-		return this.payload.clone();
-	}
 
 	/** Returns the size of the content in bytes. */
 	public int size() {

@@ -2,6 +2,7 @@ package io.gossip.internal.topics;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -101,6 +102,19 @@ class TopicDeliveryTests {
 			.filter((node) -> !this.world.world().connections().isOpen(this.world.node(node), member(0).address()))
 			.findFirst()
 			.orElseThrow();
+	}
+
+	@Test
+	void aListenerThatChangesItsArrayDoesNotAffectAnother() {
+		start(2, 0);
+		this.world.node(0)
+			.cluster()
+			.topic("prices", Codec.bytes())
+			.subscribe((message) -> Arrays.fill(message.payload(), (byte) 'x'));
+		topic(0).subscribe((message) -> this.heard.add(message.payload()));
+		topic(1).publish("price");
+		run(1);
+		assertThat(this.heard).containsExactly("price", "price");
 	}
 
 	@Test

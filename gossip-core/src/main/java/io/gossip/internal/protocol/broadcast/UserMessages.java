@@ -145,7 +145,7 @@ public final class UserMessages {
 		this.heard.add(nowNanos, key);
 		byte[] bytes = body.readRest();
 		if (!MessageBody.isReserved(bytes)) {
-			deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
+			deliverBroadcast(this.table.member(slot), bytes);
 		}
 		if (this.node.config().get(AdvancedSettings.MAX_SENDS) > 0) {
 			this.broadcasts.offer(origin, startId, number, bornNanos, bytes);
@@ -165,28 +165,35 @@ public final class UserMessages {
 			this.node.drop(DropReason.UNKNOWN_MEMBER);
 			return;
 		}
-		byte[] bytes = body.readRest();
 		if (isFrame) {
-			deliver(this.table.member(slot), bytes, GossipMessage.Kind.DIRECT);
+			deliver(new GossipMessage(this.table.member(slot), body.readText(), body.readRest(),
+					GossipMessage.Kind.DIRECT));
+			return;
 		}
-		else if (slot == MembershipTable.SELF || MessageBody.isReserved(bytes)
-				|| bytes.length > MAX_DATAGRAM_BODY_BYTES) {
+		byte[] bytes = body.readRest();
+		if (slot == MembershipTable.SELF || MessageBody.isReserved(bytes) || bytes.length > MAX_DATAGRAM_BODY_BYTES) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 		}
 		else if (this.origins.tryAcquire(nowNanos, header.sender())) {
-			deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
+			deliverBroadcast(this.table.member(slot), bytes);
 		}
 		else {
 			this.node.drop(DropReason.RATE_LIMIT);
 		}
 	}
 
-	private void deliver(Member origin, byte[] body, GossipMessage.Kind kind) {
-		if (!MessageBody.isReserved(body)) {
+	private void deliverBroadcast(Member origin, byte[] body) {
+		deliver(new GossipMessage(origin, MessageBody.topic(body), MessageBody.payload(body),
+				GossipMessage.Kind.BROADCAST));
+	}
+
+	private void deliver(GossipMessage message) {
+		if (!MessageBody.isReserved(message.topic())) {
 			this.node.count(Counter.MESSAGES_RECEIVED);
 		}
-		this.node.effects()
-			.deliver(new GossipMessage(origin, MessageBody.topic(body), MessageBody.payload(body), kind));
+		this.node.effects().deliver(message);
+
+
 	}
 
 }
