@@ -162,10 +162,9 @@ final class Publisher {
 		if (audience != null) {
 			audience.forEach((member) -> expectFrom(member, this.version - 1));
 			sendDirectly(nowNanos, audience, channel.name(), message);
-						if (payloads.size() > 1) {
+			if (payloads.size() > 1) {
 				this.messenger.countBatched((payloads.size() - 1) * audience.size(), 0);
 			}
-
 		}
 		else if (fitsBroadcast(channel.name(), message)) {
 			this.messenger.broadcast(channel.name(), message);

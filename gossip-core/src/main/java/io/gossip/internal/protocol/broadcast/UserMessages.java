@@ -192,8 +192,6 @@ public final class UserMessages {
 			this.node.count(Counter.MESSAGES_RECEIVED);
 		}
 		this.node.effects().deliver(message);
-
-
 	}
 
 }
