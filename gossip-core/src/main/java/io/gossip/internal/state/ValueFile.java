@@ -67,9 +67,7 @@ final class ValueFile implements ValueStore {
 	/** Returns false if there is no file, or it has nothing but the last runs of jobs. */
 	boolean mayHaveValues() {
 		try {
-			// Reading sets a damaged file aside.
-			boolean existed = exists();
-			return !read().entries().stream().allMatch(Values::isRun) || (existed && !exists());
+			return !read().entries().stream().allMatch(Values::isRun) || this.entries.file().hasRefusedCopy();
 		}
 		catch (IOException ex) {
 			return true;

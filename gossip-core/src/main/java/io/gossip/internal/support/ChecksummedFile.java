@@ -170,6 +170,16 @@ public final class ChecksummedFile {
 		}
 	}
 
+	/** Returns whether a file that {@link #read} has set aside is still there. */
+	public boolean hasRefusedCopy() {
+		String pattern = Pattern.quote(String.valueOf(this.path.getFileName()))
+				+ ".*\\.(damaged|newer|unreadable)(-[0-9]+)?";
+		String[] copies = Objects.requireNonNull(this.path.getParent())
+			.toFile()
+			.list((folder, name) -> name.matches(pattern));
+		return copies != null && copies.length > 0;
+	}
+
 	/** Replaces the file, and creates its directory if that is missing. */
 	public void write(String text) throws IOException {
 		String suffix = this.pendingSuffix;

@@ -262,8 +262,11 @@ class SavedRunsTests {
 			Files.writeString(files.filter((file) -> file.toString().endsWith(".values")).findAny().orElseThrow(),
 					"damaged");
 		}
-		start(this.database.node("orders", null, new ValueSites(this.database, state, home, "", true),
-				ValueStorage.JDBC));
+		ValueSites sites = new ValueSites(this.database, state, home, "", true);
+		this.database.failure = new ValueStore.Refusal("permission denied", new IOException());
+		this.database.stop(start(this.database.node("orders", null, sites, ValueStorage.JDBC)));
+		this.database.failure = null;
+		start(this.database.node("orders", null, sites, ValueStorage.JDBC));
 		assertThat(this.node.cluster().values().all()).isEmpty();
 	}
 
