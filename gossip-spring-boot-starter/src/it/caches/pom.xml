@@ -35,6 +35,8 @@
 		<dependency>
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-acl</artifactId>
+			<!-- Not every mirror has this module in the version that each Spring Boot manages. -->
+			<version>7.1.2</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
