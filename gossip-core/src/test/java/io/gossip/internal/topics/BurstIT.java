@@ -79,6 +79,9 @@ class BurstIT {
 	void aLeavingPublisherRepeatsALastSummaryThatAFullConnectionHasRefused() throws Exception {
 		Topic<byte[]> topic = this.publisher.cluster().topic("prices", Codec.bytes());
 		topic.send(this.subscriber.cluster().localMember(), new byte[0]);
+		// A member that has never answered a ping would soon count as unreachable.
+		Eventually.eventually("an answered ping",
+				() -> !this.publisher.diagnostics().observations().toCompletableFuture().join().roundTrips().isEmpty());
 		this.subscriberLoop.execute(this.thawed::join);
 		// The buffers of the kernel take several megabytes.
 		while (refusals() < 200) {
