@@ -78,13 +78,14 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 			stores.put(StoreKind.SHARED_FILE,
 					Takeover.of(inDirectory.get(0), inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
 		}
+		boolean isHomeOutdated = inHome.stream().anyMatch(ValueFile::exists)
+				&& inDirectory.stream().anyMatch(ValueFile::mayHaveValues);
+		Rule rule = isHomeOutdated ? Rule.IGNORE : Rule.IF_EMPTY;
 		if (storage == ValueStorage.JDBC && this.database != null) {
-			Rule rule = inDirectory.stream().anyMatch(ValueFile::mayHaveValues) ? Rule.IGNORE : Rule.IF_EMPTY;
 			stores.put(StoreKind.DATABASE, Takeover.of(this.database, inHome, rule, warnings));
 		}
 		else if (this.stateDirectory != null) {
-			stores.computeIfPresent(StoreKind.SHARED_FILE,
-					(kind, store) -> Takeover.of(store, inHome, Rule.IF_EMPTY, warnings));
+			stores.computeIfPresent(StoreKind.SHARED_FILE, (kind, store) -> Takeover.of(store, inHome, rule, warnings));
 		}
 		else if (home != null) {
 			stores.put(StoreKind.HOME_FILE, home.asStore());

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.internal.state.SimulatedDatabase.warningsOf;
@@ -248,8 +249,10 @@ class SavedRunsTests {
 		assertThat(savedRuns()).isEqualTo(madeUp);
 	}
 
-	@Test
-	void aDamagedFileInTheDirectoryKeepsTheTableFromTakingOverTheOlderHome(@TempDir Path home) throws IOException {
+	@ParameterizedTest
+	@EnumSource(names = { "FILE", "JDBC" })
+	void theOlderHomeIsNotTakenOverBesideADamagedFileInTheDirectory(ValueStorage storage, @TempDir Path home)
+			throws IOException {
 		start(this.database.node("orders", null, new ValueSites(null, null, home, "", true), ValueStorage.FILE));
 		this.node.cluster().values().put("charging", "on");
 		this.database.stop(this.node);
@@ -264,9 +267,9 @@ class SavedRunsTests {
 		}
 		ValueSites sites = new ValueSites(this.database, state, home, "", true);
 		this.database.failure = new ValueStore.Refusal("permission denied", new IOException());
-		this.database.stop(start(this.database.node("orders", null, sites, ValueStorage.JDBC)));
+		this.database.stop(start(this.database.node("orders", null, sites, storage)));
 		this.database.failure = null;
-		start(this.database.node("orders", null, sites, ValueStorage.JDBC));
+		start(this.database.node("orders", null, sites, storage));
 		assertThat(this.node.cluster().values().all()).isEmpty();
 	}
 
