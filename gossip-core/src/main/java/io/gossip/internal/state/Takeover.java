@@ -90,7 +90,9 @@ final class Takeover implements ValueStore {
 
 	private void setAside(ValueFile file) {
 		String suffix = this.isIgnored ? ".ignored" : ".taken";
-		String outcome = this.isIgnored ? "have been ignored, because this node's store has values of its own"
+		String outcome = this.isIgnored
+				? "have been ignored, because this node's store has values of its own, "
+						+ "or its state directory has a file of values that could not be used"
 				: "are now saved in " + this.store;
 		try {
 			file.setAside(suffix);
