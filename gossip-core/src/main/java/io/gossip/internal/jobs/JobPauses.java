@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -154,11 +156,17 @@ public final class JobPauses {
 
 	/** Completes the result with the reason if the owner does not confirm. */
 	private void awaitOwner(Change change, CompletableFuture<Optional<String>> result) {
+		// The next run may be starting by the time that the wait reports its end.
+		AtomicBoolean wasConfirmed = new AtomicBoolean();
+		BooleanSupplier confirms = () -> {
+			wasConfirmed.set(findDoubt(change).isEmpty());
+			return wasConfirmed.get();
+		};
 		var unused = this.owners.when(() -> isConfirmedByAll(change), INSTANCES_TIMEOUT)
-			.thenCompose((over) -> this.owners.when(() -> findDoubt(change).isEmpty(), OWNER_TIMEOUT))
-			.thenRun(() -> result
-				.complete(findDoubt(change).map((doubt) -> "The " + (change.isPaused ? "pause" : "resumption")
-						+ " of job '" + change.job + "' is not confirmed, because " + doubt
+			.thenCompose((over) -> this.owners.when(confirms, OWNER_TIMEOUT))
+			.thenRun(() -> result.complete(findDoubt(change).filter((doubt) -> !wasConfirmed.get())
+				.map((doubt) -> "The " + (change.isPaused ? "pause" : "resumption") + " of job '" + change.job
+						+ "' is not confirmed, because " + doubt
 						+ ". It takes effect on each instance that learns of it.")));
 	}
 
