@@ -91,8 +91,8 @@ final class Takeover implements ValueStore {
 	private void setAside(ValueFile file) {
 		String suffix = this.isIgnored ? ".ignored" : ".taken";
 		String outcome = this.isIgnored
-				? "have been ignored, because this node's store has values of its own, "
-						+ "or its state directory has a file of values that could not be used"
+				? "have been ignored, because this node's store or state directory has values of its own, "
+						+ "or the directory has a file of values that could not be used"
 				: "are now saved in " + this.store;
 		try {
 			file.setAside(suffix);
