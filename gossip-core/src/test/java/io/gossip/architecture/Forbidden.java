@@ -58,6 +58,8 @@ record Forbidden(String owner, Set<String> methods, int fewestArguments, String 
 		.describe("a thread or an executor is created", (access) -> {
 			String owner = access.getTargetOwner().getName();
 			return access.getName().equals("newThread") || owner.equals("java.util.concurrent.Executors")
+					|| (owner.startsWith("java.")
+							&& access.getName().matches("ofVirtual|ofPlatform|startVirtualThread|mapConcurrent"))
 					|| (access.getName().equals("<init>") && owner.matches("java\\.lang\\.Thread|java\\.util\\.Timer"
 							+ "|(java|io\\.netty)\\..*(Thread|Executor|ExecutorGroup|EventLoop|EventLoopGroup)"));
 		});

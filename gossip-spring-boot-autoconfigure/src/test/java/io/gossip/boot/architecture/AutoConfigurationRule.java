@@ -180,6 +180,8 @@ enum AutoConfigurationRule {
 				.anyMatch(owner::isAssignableTo) && !owner.isEquivalentTo(VirtualThreadTaskExecutor.class);
 		}
 		return owner.isEquivalentTo(Executors.class) || owner.isEquivalentTo(Schedulers.class) || name.equals("sleep")
+				|| (owner.getName().startsWith("java.")
+						&& name.matches("ofVirtual|ofPlatform|startVirtualThread|mapConcurrent"))
 				|| (owner.isEquivalentTo(System.class) && name.matches("nanoTime|currentTimeMillis"))
 				|| (owner.getPackageName().equals("java.time") && name.matches("now|systemUTC|systemDefaultZone"));
 	}
