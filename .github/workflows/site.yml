@@ -22,16 +22,10 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 24
+      - uses: ./.github/actions/tools
       # The documents on main name the next snapshot version, so a push to main or a pull request only checks the links.
       - id: pages
         if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
