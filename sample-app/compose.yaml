@@ -17,7 +17,7 @@ x-gossip: &gossip
   GOSSIP_NODE_STATEDIRECTORY: /var/lib/gossip
 
 x-member: &member
-  image: eclipse-temurin:17-jre
+  image: eclipse-temurin:25-jre
   command: java -XX:+ExitOnOutOfMemoryError -jar /app.jar
   volumes:
     - ./target/sample-app.jar:/app.jar:ro

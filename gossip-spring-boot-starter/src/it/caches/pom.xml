@@ -15,6 +15,7 @@
 	<version>1</version>
 
 	<properties>
+		<java.version>25</java.version>
 		<argLine>-XX:TieredStopAtLevel=1</argLine>
 	</properties>
 
@@ -36,7 +37,7 @@
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-acl</artifactId>
 			<!-- Not every mirror has this module in the version that each Spring Boot manages. -->
-			<version>7.1.2</version>
+			<version>7.2.1</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -15,6 +15,7 @@
 	<version>1</version>
 
 	<properties>
+		<java.version>25</java.version>
 		<spring-cloud.version>@cloud@</spring-cloud.version>
 	</properties>
 

@@ -15,6 +15,7 @@
 	<version>1</version>
 
 	<properties>
+		<java.version>25</java.version>
 		<argLine>-XX:TieredStopAtLevel=1</argLine>
 	</properties>
 

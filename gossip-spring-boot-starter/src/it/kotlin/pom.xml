@@ -15,6 +15,7 @@
 	<version>1</version>
 
 	<properties>
+		<java.version>25</java.version>
 		<!-- The compiler's daemon would outlive the build. -->
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 	</properties>

@@ -14,6 +14,10 @@
 	<artifactId>recipes</artifactId>
 	<version>1</version>
 
+	<properties>
+		<java.version>25</java.version>
+	</properties>
+
 	<dependencyManagement>
 		<dependencies>
 			<dependency>

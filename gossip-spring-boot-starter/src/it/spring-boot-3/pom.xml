@@ -14,12 +14,16 @@
 	<artifactId>spring-boot-3</artifactId>
 	<version>1</version>
 
+	<properties>
+		<java.version>25</java.version>
+	</properties>
+
 	<dependencyManagement>
 		<dependencies>
 			<dependency>
 				<groupId>org.springframework.cloud</groupId>
 				<artifactId>spring-cloud-dependencies</artifactId>
-				<version>2025.0.0</version>
+				<version>2025.0.3</version>
 				<type>pom</type>
 				<scope>import</scope>
 			</dependency>

@@ -16,6 +16,8 @@ import io.gossip.SharedGauge;
 import io.gossip.config.Settings;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
@@ -27,6 +29,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A web application that has closed its nodes can be unloaded. */
 class UndeploymentIT {
+
+	private static final String FLIGHT_RECORDER = "io.netty.jfr.enabled";
+
+	/**
+	 * Netty's events would keep the class loader, as the guide on troubleshooting says.
+	 */
+	@BeforeEach
+	void disableTheFlightRecorder() {
+		System.setProperty(FLIGHT_RECORDER, "false");
+	}
+
+	@AfterEach
+	void clearTheProperty() {
+		System.clearProperty(FLIGHT_RECORDER);
+	}
 
 	@Test
 	void theClassLoaderOfAClosedNodeCanBeCollected() throws Exception {
@@ -40,15 +57,10 @@ class UndeploymentIT {
 	}
 
 	/**
-	 * The JDK remembers the last record whose {@code equals} it has generated: Java 17
-	 * until the next one (JDK-8078641), and later versions until memory runs short.
+	 * The JDK remembers the last record whose {@code equals} it has generated, until
+	 * memory runs short.
 	 */
 	private static void flushTheCachesOfTheJdk() {
-		record Next(String text, boolean flag, int small, long large, double fraction) {
-		}
-		Next next = new Next("", true, 1, 1, 1);
-		assertThat(next).isEqualTo(new Next("", true, 1, 1, 1));
-		assertThat(next.hashCode() + " " + next).isNotEmpty();
 		assertThatThrownBy(() -> Arrays.fill(new long[Integer.MAX_VALUE - 8], 1)).isInstanceOf(OutOfMemoryError.class);
 	}
 

@@ -3,19 +3,15 @@ package io.gossip.boot;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
-import io.gossip.MemberEvent;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.testing.ChildProcess;
-import io.gossip.testing.TemporaryHome;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,11 +31,8 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.event.EventListener;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,9 +52,6 @@ class JvmVariantsIT {
 			.toList();
 	}
 
-	/**
-	 * Only on JDK 21 does a virtual thread that waits within a monitor keep its carrier.
-	 */
 	@Test
 	void aServiceSeedFailsTheStartOfAJvmWithoutTheDnsModule() {
 		String modules = "java.se,jdk.unsupported,jdk.management,jdk.net";
@@ -72,21 +62,6 @@ class JvmVariantsIT {
 			.start()) {
 			assertThat(application.awaitExit()).isOne();
 			assertThat(application.output()).contains("APPLICATION FAILED TO START", "jdk.naming.dns");
-		}
-	}
-
-	@Test
-	void aListenerCanCallAMemberAtStartupWithOneCarrierThread() {
-		String home = (Runtime.version().feature() == 21) ? System.getProperty("java.home")
-				: System.getenv("JAVA_21_HOME");
-		assertThat(home).as("JAVA_21_HOME must name a JDK 21").isNotEmpty();
-		TestNode.cluster(this.quotes).values().put("flag", "on");
-		try (ChildProcess application = ChildProcess
-			.command(Path.of(home, "bin", "java").toString(), "-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1",
-					"-Duser.home=" + TemporaryHome.path(), "-cp", ChildProcess.classPath(), Caller.class.getName())
-			.arguments(arguments("--spring.threads.virtual.enabled=true"))
-			.start()) {
-			application.awaitOutput("The answer is hello");
 		}
 	}
 
@@ -113,17 +88,6 @@ class JvmVariantsIT {
 
 		public static void main(String[] arguments) {
 			SpringApplication.run(Caller.class, arguments);
-		}
-
-		@EventListener
-		void on(MemberEvent.Joined joined) throws Exception {
-			// Like most HTTP clients, this needs a second virtual thread.
-			Future<String> answer = new VirtualThreadTaskExecutor().submit(() -> RestClient.create()
-				.get()
-				.uri(joined.member().uri() + "/quote")
-				.retrieve()
-				.body(String.class));
-			LoggerFactory.getLogger(Caller.class).info("The answer is {}", answer.get());
 		}
 
 	}

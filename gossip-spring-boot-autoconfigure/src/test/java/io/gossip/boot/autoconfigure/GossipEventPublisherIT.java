@@ -77,16 +77,15 @@ class GossipEventPublisherIT {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void listenersRunOnAThreadOfTheNodeWhichIsVirtualIfEnabledAndSupported(boolean isEnabled) {
-		boolean isVirtual = isEnabled && Runtime.version().feature() >= 21;
+	void listenersRunOnAThreadOfTheNodeWhichIsVirtualIfEnabled(boolean isVirtual) {
 		try (ConfigurableApplicationContext one = TestNode.run(Recorder.class,
-				"--spring.threads.virtual.enabled=" + isEnabled);
+				"--spring.threads.virtual.enabled=" + isVirtual);
 				ConfigurableApplicationContext two = TestNode.run(Empty.class, TestNode.seed(one))) {
 			List<Thread> threads = one.getBean(Recorder.class).threads;
 			TestNode.await("an event", () -> !threads.isEmpty());
 			assertThat(threads).allSatisfy((thread) -> {
 				assertThat(thread.getName()).matches(isVirtual ? "gossip-.+" : "gossip-application-[0-9]+");
-				assertThat(thread.toString()).startsWith(isVirtual ? "VirtualThread[" : "Thread[");
+				assertThat(thread.isVirtual()).isEqualTo(isVirtual);
 			});
 			TestNode.awaitAlive(two, 2);
 		}

@@ -38,12 +38,8 @@ class LoadingCachesIT {
 
 	private final AtomicInteger loads = new AtomicInteger();
 
-	/** Caffeine reads the time first, so a reader can wait there as if for its lock. */
 	private LoadingCache<Object, Object> caffeine() {
-		return Caffeine.newBuilder().refreshAfterWrite(Duration.ofMinutes(1)).ticker(() -> {
-			this.beforeLookup.get().run();
-			return 0;
-		}).build((key) -> load());
+		return Caffeine.newBuilder().refreshAfterWrite(Duration.ofMinutes(1)).ticker(() -> 0).build((key) -> load());
 	}
 
 	private int load() {
@@ -53,7 +49,7 @@ class LoadingCachesIT {
 		return value;
 	}
 
-	private Supplier<Object> read(Cache cache, int key, boolean isSync) {
+	private Supplier<Object> read(Cache cache, Object key, boolean isSync) {
 		return () -> isSync ? cache.get(key, this::load) : cache.get(key, Integer.class);
 	}
 
@@ -69,7 +65,7 @@ class LoadingCachesIT {
 	void readersThatHaveWaitedDuringClearsCauseOneMoreLoad(boolean isSync, boolean isTransactionAware) {
 		Cache plain = new CaffeineCache("prices", caffeine());
 		Cache prices = this.manager.apply(isTransactionAware ? new TransactionAwareCacheDecorator(plain) : plain);
-		Supplier<Object> read = read(prices, 1, isSync);
+		Supplier<Object> read = read(prices, new PausingKey(), isSync);
 		Caller loader = pausedAt(this.duringLoad, read);
 		List<Caller> waiters = Stream.generate(() -> pausedAt(this.beforeLookup, read)).limit(5).toList();
 		this.row.set(2);
@@ -131,7 +127,7 @@ class LoadingCachesIT {
 	@Test
 	void readersWithEqualKeysOfTheirOwnCauseOneMoreLoad() {
 		Cache prices = this.manager.apply(new CaffeineCache("prices", caffeine()));
-		Supplier<Object> read = () -> prices.get(new ArrayList<>(), Integer.class);
+		Supplier<Object> read = () -> prices.get(new PausingKey(), Integer.class);
 		Caller loader = pausedAt(this.duringLoad, read);
 		List<Caller> waiters = Stream.generate(() -> pausedAt(this.beforeLookup, read)).limit(5).toList();
 		prices.clear();
@@ -157,6 +153,27 @@ class LoadingCachesIT {
 
 		});
 		assertThatNoLoadOutlastsAClear(List.of(read(prices, 1, false), read(prices, 1, false)), prices::clear);
+	}
+
+	/** Caffeine hashes the key first, so a reader can wait there as if for its lock. */
+	private final class PausingKey {
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof PausingKey;
+		}
+
+		@Override
+		public int hashCode() {
+			boolean isInCaffeine = StackWalker.getInstance()
+				.walk((frames) -> frames
+					.anyMatch((frame) -> frame.getClassName().startsWith(Caffeine.class.getPackageName())));
+			if (isInCaffeine) {
+				LoadingCachesIT.this.beforeLookup.get().run();
+			}
+			return 1;
+		}
+
 	}
 
 	/** Adds a tenant to each key, and leaves all loads to the {@code CacheLoader}. */

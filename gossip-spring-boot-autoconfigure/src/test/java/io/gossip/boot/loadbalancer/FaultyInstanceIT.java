@@ -37,6 +37,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 /** Runs the table of faults with the clients that are no gateways. */
 @Tag("slow")
+@SuppressWarnings("removal") // applications still call through RestTemplate
 class FaultyInstanceIT extends FaultyInstanceContract<FaultyInstanceIT.Client> {
 
 	private static final String URL = "http://shop/price?call={call}";

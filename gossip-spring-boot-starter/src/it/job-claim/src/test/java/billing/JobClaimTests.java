@@ -31,8 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -210,7 +208,6 @@ class JobClaimTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void onAVirtualThreadTheInterruptEndsTheDriversRead(CapturedOutput log) throws SQLException {
 		try (Connection locks = lockTheSweeps()) {
 			run("--cron=-", "--spring.profiles.active=sweeps", "--spring.threads.virtual.enabled=true");

@@ -9,7 +9,7 @@ import io.gossip.Ownership;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor;
-import net.javacrumbs.shedlock.provider.jdbc.JdbcLockProvider;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import org.h2.jdbcx.JdbcConnectionPool;
 
 import org.springframework.boot.SpringApplication;
@@ -45,7 +45,7 @@ class JobsProbe {
 	JobsProbe(ClusterJobs jobs, Ownership ownership, Environment environment) {
 		this.ownership = ownership;
 		this.name = environment.getRequiredProperty("gossip.node.name");
-		this.locks = new DefaultLockingTaskExecutor(new JdbcLockProvider(
+		this.locks = new DefaultLockingTaskExecutor(new JdbcTemplateLockProvider(
 				JdbcConnectionPool.create(environment.getRequiredProperty("locks.url"), "sa", "")));
 		for (int i = 0; i < JOBS; i++) {
 			int job = i;
