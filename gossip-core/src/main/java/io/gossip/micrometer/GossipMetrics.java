@@ -365,7 +365,7 @@ public final class GossipMetrics implements MeterBinder {
 
 		private void record(List<Timer> timers, long nanos) {
 			// Ages and scheduled times come from peers, and a sum holds only 292 years.
-			long boundedNanos = Math.max(0, Math.min(nanos, TimeUnit.DAYS.toNanos(1)));
+			long boundedNanos = Math.clamp(nanos, 0, TimeUnit.DAYS.toNanos(1));
 			for (int i = 0; i < timers.size(); i++) {
 				try {
 					timers.get(i).record(boundedNanos, TimeUnit.NANOSECONDS);

@@ -371,7 +371,7 @@ public final class Revocations implements AutoCloseable {
 		}
 		// A node that is not a member cannot send the hint, and the others read
 		// regularly.
-		var unused = this.hints.publishAsync(next.version());
+		var _ = this.hints.publishAsync(next.version());
 		readSafely();
 		return true;
 	}

@@ -115,7 +115,7 @@ public final class Simulation {
 	 * @return whether the condition holds
 	 */
 	public boolean runUntil(Predicate<Simulation> condition, Duration limit) {
-		return this.cluster.runUntil((unused) -> condition.test(this), limit);
+		return this.cluster.runUntil((_) -> condition.test(this), limit);
 	}
 
 	/** Runs an action after the given virtual time. */

@@ -90,7 +90,7 @@ public final class ClusterDemo {
 	}
 
 	private void invite() {
-		DemoNode first = this.nodes.get(0);
+		DemoNode first = this.nodes.getFirst();
 		this.console.line("The nodes keep running. Open " + first.page() + " in a browser and try to break them:");
 		this.keys.explain();
 		this.console.line("For JSON: curl " + first.page());

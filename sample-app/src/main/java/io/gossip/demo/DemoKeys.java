@@ -77,21 +77,15 @@ final class DemoKeys {
 	}
 
 	private static @Nullable String reactionTo(MemberEvent event, String name) {
-		if (event instanceof MemberEvent.Suspected) {
-			return "suspects " + name + " and stops calling it";
-		}
-		if (event instanceof MemberEvent.Recovered) {
-			return "hears " + name + " again and withdraws the suspicion";
-		}
-		if (event instanceof MemberEvent.Failed failed) {
-			return "declared " + name + " failed: "
-					+ (failed.processEnded() ? "its process has ended" : "it went silent");
-		}
-		if (event instanceof MemberEvent.Joined
-				|| (event instanceof MemberEvent.Updated update && update.isRestart())) {
-			return "sees " + name + " rejoin";
-		}
-		return (event instanceof MemberEvent.Left) ? "saw " + name + " leave" : null;
+		return switch (event) {
+			case MemberEvent.Suspected _ -> "suspects " + name + " and stops calling it";
+			case MemberEvent.Recovered _ -> "hears " + name + " again and withdraws the suspicion";
+			case MemberEvent.Failed failed ->
+				"declared " + name + " failed: " + (failed.processEnded() ? "its process has ended" : "it went silent");
+			case MemberEvent.Updated update when !update.isRestart() -> null;
+			case MemberEvent.Joined _, MemberEvent.Updated _ -> "sees " + name + " rejoin";
+			case MemberEvent.Left _ -> "saw " + name + " leave";
+		};
 	}
 
 }

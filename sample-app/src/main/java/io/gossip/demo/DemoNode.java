@@ -170,7 +170,7 @@ final class DemoNode {
 
 	/** Returns the sample's scheduled job, as this node sees it. */
 	JobStatus job() {
-		return running().node().diagnostics().jobs().get(0);
+		return running().node().diagnostics().jobs().getFirst();
 	}
 
 	/** Returns the client with which the application calls the quote service. */

@@ -39,7 +39,7 @@ class DemoPause implements GossipNodeBuilderCustomizer, AutoCloseable {
 	/** Spring created this bean before the node, and therefore closes it afterwards. */
 	@Override
 	public void close() {
-		var unused = this.loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+		var _ = this.loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
 	}
 
 }

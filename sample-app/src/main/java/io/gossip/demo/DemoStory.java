@@ -48,7 +48,7 @@ final class DemoStory {
 	DemoStory(List<DemoNode> nodes, Duration stepLimit, DemoConsole console) {
 		this.nodes = List.copyOf(nodes);
 		this.survivors = this.nodes.subList(0, nodes.size() - 1);
-		this.victim = this.nodes.get(nodes.size() - 1);
+		this.victim = this.nodes.getLast();
 		this.stepLimit = stepLimit;
 		this.console = console;
 	}
@@ -58,8 +58,8 @@ final class DemoStory {
 	 * @throws DemoFailure if a step does not happen
 	 */
 	void tell() {
-		start(this.nodes.get(0));
-		this.console.line("Open " + this.nodes.get(0).page() + " in a browser to watch.");
+		start(this.nodes.getFirst());
+		this.console.line("Open " + this.nodes.getFirst().page() + " in a browser to watch.");
 		this.nodes.subList(1, this.nodes.size()).forEach(this::start);
 		awaitEverybodyJoined();
 		awaitEqualViews("all three views agree", this.nodes);
@@ -83,7 +83,7 @@ final class DemoStory {
 	private void attack() {
 		String name = this.victim.name();
 		long startNanos = System.nanoTime();
-		DemoNode witness = this.survivors.get(0);
+		DemoNode witness = this.survivors.getFirst();
 		new DemoStranger(witness.cluster()).remove(witness.statusOf(this.victim).orElseThrow(), this.survivors);
 		for (DemoNode survivor : this.survivors) {
 			await(survivor.name() + " drops the forged packets", () -> {
@@ -122,7 +122,7 @@ final class DemoStory {
 			}
 			this.console.event(names(others) + " saw " + leaver.name() + " leave");
 		}
-		this.nodes.get(0).close();
+		this.nodes.getFirst().close();
 	}
 
 	private void start(DemoNode node) {
@@ -163,7 +163,7 @@ final class DemoStory {
 
 	/** Waits until the scheduled job has run on its owner, and returns that run. */
 	private JobStatus.Run awaitJob() {
-		DemoNode observer = this.survivors.get(0);
+		DemoNode observer = this.survivors.getFirst();
 		JobStatus.Run run = await("the scheduled job runs", () -> {
 			JobStatus job = observer.job();
 			return Optional.ofNullable(job.owner())
@@ -175,7 +175,7 @@ final class DemoStory {
 	}
 
 	private void awaitSuccessor(JobStatus.Run before) {
-		DemoNode observer = this.survivors.get(0);
+		DemoNode observer = this.survivors.getFirst();
 		JobStatus.Run run = await("the scheduled job runs on a survivor",
 				() -> Optional.ofNullable(observer.job().lastRun())
 					.filter((last) -> last.scheduledTime().isAfter(before.scheduledTime())
@@ -287,7 +287,7 @@ final class DemoStory {
 			.mapToLong(MemberStatus::incarnation)
 			.max()
 			.orElseThrow();
-		DemoNode writer = this.survivors.get(0);
+		DemoNode writer = this.survivors.getFirst();
 		writer.values().put(FLAG, "on");
 		long restartNanos = System.nanoTime();
 		this.console.event(name + " restarts under the same name");

@@ -135,7 +135,7 @@ public final class Sentinels implements RunListener {
 			.anyMatch((member) -> !member.equals(self) && isWatchedBy(member));
 		if (this.mayBeWatched) {
 			// This fails only if the node has stopped being a member meanwhile.
-			var unused = this.topic.publishAsync(ByteBuffer.allocate(Long.BYTES).putLong(this.ownHash).array());
+			var _ = this.topic.publishAsync(ByteBuffer.allocate(Long.BYTES).putLong(this.ownHash).array());
 		}
 	}
 
@@ -165,7 +165,7 @@ public final class Sentinels implements RunListener {
 		for (Member member : this.cluster.view().members()) {
 			Sentinel sentinel = member.equals(self) ? null : this.sentinels.get(member.name());
 			if (sentinel != null && !isEqual(sentinel) && (sentinel.hash == null || sentinel.heardNanos - nanos < 0)) {
-				var unused = this.topic.sendAsync(member, REQUEST);
+				var _ = this.topic.sendAsync(member, REQUEST);
 			}
 		}
 	}

@@ -84,7 +84,7 @@ public final class ViewExchange {
 		this.background.execute(() -> {
 			ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + ViewLeaves.HASHES_BYTES).putInt(number);
 			ViewLeaves.putHashes(this.view.get(), payload);
-			var unused = this.sender.apply(member.id(), MessageBody.encodeReserved(QUESTION, payload.array()))
+			var _ = this.sender.apply(member.id(), MessageBody.encodeReserved(QUESTION, payload.array()))
 				.exceptionally((failure) -> {
 					result.completeExceptionally(failure);
 					return null;
@@ -143,7 +143,7 @@ public final class ViewExchange {
 		byte[] members = ViewLeaves.differing(this.view.get(), question, this.maxAnswerBytes - Integer.BYTES);
 		byte[] payload = ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array();
 		// If this fails, the member that asked reports a timeout.
-		var unused = this.sender.apply(asker, MessageBody.encodeReserved(ANSWER, payload));
+		var _ = this.sender.apply(asker, MessageBody.encodeReserved(ANSWER, payload));
 	}
 
 	private record Question(Member member, CompletableFuture<ViewComparison> result) {

@@ -31,8 +31,7 @@ public final class Callbacks {
 	/** The lanes that have unfinished tasks. It is also the lock for their counts. */
 	private final Set<Lane> busy = new HashSet<>();
 
-	@SuppressWarnings("ThreadLocalUsage") // each node has lanes of its own
-	private final ThreadLocal<Lane> current = new ThreadLocal<>();
+	private final ScopedValue<Lane> current = ScopedValue.newInstance();
 
 	private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
 
@@ -66,9 +65,8 @@ public final class Callbacks {
 
 	/** Logs and counts an exception that the application threw on an event. */
 	public void failed(Object event, Throwable failure) {
-		Lane lane = this.current.get();
-		if (lane != null) {
-			lane.failures++;
+		if (isInLane()) {
+			this.current.get().failures++;
 		}
 		try {
 			this.errors.log(event, failure);
@@ -82,7 +80,7 @@ public final class Callbacks {
 
 	/** Returns whether the caller is a task of a lane, such as a listener. */
 	public boolean isInLane() {
-		return this.current.get() != null;
+		return this.current.isBound();
 	}
 
 	public long errorCount() {
@@ -111,10 +109,11 @@ public final class Callbacks {
 	 * work.
 	 */
 	public void close(Duration timeout) {
-		Lane own = this.current.get();
 		synchronized (this.busy) {
 			this.isDraining = true;
-			this.busy.remove(own);
+			if (isInLane()) {
+				this.busy.remove(this.current.get());
+			}
 			checkDrained();
 		}
 		this.scheduler.awaitQuietly(this.drained, timeout);
@@ -163,12 +162,7 @@ public final class Callbacks {
 		}
 
 		private void run(Runnable task) {
-			// In the simulator, a task that waits runs the tasks of other lanes
-			// meanwhile.
-			Lane outer = Callbacks.this.current.get();
-			Callbacks.this.current.set(this);
-			invoke((what) -> task.run(), "a background task");
-			Callbacks.this.current.set(outer);
+			ScopedValue.where(Callbacks.this.current, this).run(() -> invoke((_) -> task.run(), "a background task"));
 			synchronized (Callbacks.this.busy) {
 				if (--this.unfinished == 0) {
 					Callbacks.this.busy.remove(this);

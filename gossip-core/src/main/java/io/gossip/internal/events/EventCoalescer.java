@@ -51,32 +51,27 @@ final class EventCoalescer {
 		queue.clear();
 		bySubject.forEach((subject, events) -> {
 			if (subject instanceof NodeId) {
-				Net net = new Net((MemberEvent) events.get(0));
+				Net net = new Net((MemberEvent) events.getFirst());
 				events.forEach((event) -> net.add((MemberEvent) event));
 				queue.addAll(net.events());
 			}
 			else {
-				queue.add(events.get(events.size() - 1));
+				queue.add(events.getLast());
 			}
 		});
 		return before - queue.size();
 	}
 
 	private static Object subjectOf(ClusterEvent event) {
-		if (event instanceof MemberEvent change) {
-			return change.member().id();
-		}
-		if (event instanceof NodeEvent.ZoneUnreachable unreachable) {
-			return unreachable.zone();
-		}
-		if (event instanceof NodeEvent.ZoneReachable reachable) {
-			return reachable.zone();
-		}
-		if (event instanceof NodeEvent.PhaseChanged) {
+		return switch (event) {
+			case MemberEvent change -> change.member().id();
+			case NodeEvent.ZoneUnreachable unreachable -> unreachable.zone();
+			case NodeEvent.ZoneReachable reachable -> reachable.zone();
 			// There are only a few per start, and listeners rely on each of them.
-			return new Object();
-		}
-		return (event instanceof NodeEvent.Reconnected) ? NodeEvent.Isolated.class : event.getClass();
+			case NodeEvent.PhaseChanged _ -> new Object();
+			case NodeEvent.Isolated _, NodeEvent.Reconnected _ -> NodeEvent.Isolated.class;
+			case NodeEvent.NameConflict _ -> NodeEvent.NameConflict.class;
+		};
 	}
 
 	/**
@@ -115,21 +110,25 @@ final class EventCoalescer {
 
 		void add(MemberEvent event) {
 			this.last = event;
-			if (event instanceof Joined opening) {
-				this.joined = opening;
-				this.suspicion = null;
-			}
-			else if (event instanceof Removed) {
-				this.closing = event;
-				this.joined = null;
-				this.suspicion = null;
-			}
-			else if (event instanceof Suspected || event instanceof Recovered) {
-				this.wasSuspect = Objects.requireNonNullElse(this.wasSuspect, event instanceof Recovered);
-				this.suspicion = event;
-			}
-			else if (event instanceof Updated update && this.previous == null && this.closing == null) {
-				this.previous = update.previous();
+			switch (event) {
+				case Joined opening -> {
+					this.joined = opening;
+					this.suspicion = null;
+				}
+				case Removed _ -> {
+					this.closing = event;
+					this.joined = null;
+					this.suspicion = null;
+				}
+				case Suspected _, Recovered _ -> {
+					this.wasSuspect = Objects.requireNonNullElse(this.wasSuspect, event instanceof Recovered);
+					this.suspicion = event;
+				}
+				case Updated update -> {
+					if (this.previous == null && this.closing == null) {
+						this.previous = update.previous();
+					}
+				}
 			}
 		}
 

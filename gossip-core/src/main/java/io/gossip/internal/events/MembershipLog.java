@@ -53,7 +53,7 @@ public final class MembershipLog {
 	 * kind, so that one line can name the members of several events.
 	 */
 	void add(ClusterEvent event) {
-		if (!this.together.isEmpty() && !isAlike(this.together.get(0), event)) {
+		if (!this.together.isEmpty() && !isAlike(this.together.getFirst(), event)) {
 			flush();
 		}
 		this.together.add(event);
@@ -69,7 +69,7 @@ public final class MembershipLog {
 		if (this.together.isEmpty()) {
 			return;
 		}
-		ClusterEvent first = this.together.get(0);
+		ClusterEvent first = this.together.getFirst();
 		if (this.together.size() == 1) {
 			log(first, subjectOf(first).toString());
 		}
@@ -92,26 +92,14 @@ public final class MembershipLog {
 	}
 
 	private void log(ClusterEvent event, String who) {
-		if (event instanceof Joined) {
-			LOGGER.info("{} joined. {}", who, members(this.view.get()));
-		}
-		else if (event instanceof Left) {
-			LOGGER.info("{} left. {}", who, members(this.view.get()));
-		}
-		else if (event instanceof Failed failed) {
-			LOGGER.warn("{} failed: {}. {}", who, cause(failed), members(this.view.get()));
-		}
-		else if (event instanceof Recovered) {
-			LOGGER.info("{} recovered: it was suspected, and answers again", who);
-		}
-		else if (event instanceof Updated updated && updated.isRestart()) {
-			LOGGER.info("{} restarted", who);
-		}
-		else if (event instanceof Suspected) {
-			LOGGER.debug("{} is suspected: it does not answer", who);
-		}
-		else {
-			LOGGER.debug("{}", event);
+		switch (event) {
+			case Joined _ -> LOGGER.info("{} joined. {}", who, members(this.view.get()));
+			case Left _ -> LOGGER.info("{} left. {}", who, members(this.view.get()));
+			case Failed failed -> LOGGER.warn("{} failed: {}. {}", who, cause(failed), members(this.view.get()));
+			case Recovered _ -> LOGGER.info("{} recovered: it was suspected, and answers again", who);
+			case Updated updated when updated.isRestart() -> LOGGER.info("{} restarted", who);
+			case Suspected _ -> LOGGER.debug("{} is suspected: it does not answer", who);
+			default -> LOGGER.debug("{}", event);
 		}
 	}
 

@@ -162,7 +162,7 @@ public final class JobPauses {
 			wasConfirmed.set(findDoubt(change).isEmpty());
 			return wasConfirmed.get();
 		};
-		var unused = this.owners.when(() -> isConfirmedByAll(change), INSTANCES_TIMEOUT)
+		var _ = this.owners.when(() -> isConfirmedByAll(change), INSTANCES_TIMEOUT)
 			.thenCompose((over) -> this.owners.when(confirms, OWNER_TIMEOUT))
 			.thenRun(() -> result.complete(findDoubt(change).filter((doubt) -> !wasConfirmed.get())
 				.map((doubt) -> "The " + (change.isPaused ? "pause" : "resumption") + " of job '" + change.job

@@ -86,7 +86,7 @@ public final class JobRequests {
 			ClusterJobs.Receipt receipt = new Accepted(owner, this.overview.isRunning(request.job()));
 			CompletableFuture<Verdict> verdict = owner.equals(placement.self())
 					? CompletableFuture.completedFuture(receive(request, owner)) : this.channel.ask(owner, request);
-			var unused = verdict.thenAccept((result) -> {
+			var _ = verdict.thenAccept((result) -> {
 				if (result == Verdict.ACCEPTED) {
 					accepted.complete(receipt);
 				}
@@ -206,7 +206,7 @@ public final class JobRequests {
 	private void passOn(JobRequest request) {
 		CompletableFuture<ClusterJobs.Receipt> accepted = new CompletableFuture<>();
 		this.passing++;
-		var unused = accepted.whenComplete((receipt, failure) -> {
+		var _ = accepted.whenComplete((receipt, failure) -> {
 			this.passing--;
 			this.owners.changed();
 			if (failure != null) {

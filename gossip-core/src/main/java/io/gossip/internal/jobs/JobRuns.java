@@ -79,7 +79,7 @@ final class JobRuns {
 		this.counters.countJobRun(job.name(), running.isRequested() ? 0 : logLateness(job, last, running));
 		this.unfinished.add(running);
 		Run run = new Run(job, running, permit);
-		var unused = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
+		var _ = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
 			if (this.host.isMember() && !permit.isInterrupted()) {
 				job.lane().execute(run::execute);
 			}
@@ -158,7 +158,7 @@ final class JobRuns {
 			catch (Throwable ex) {
 				stage = CompletableFuture.failedStage(ex);
 			}
-			var unused = stage.whenComplete((result, failure) -> onReturn(failure));
+			var _ = stage.whenComplete((result, failure) -> onReturn(failure));
 		}
 
 		private CompletionStage<?> call() {

@@ -57,7 +57,7 @@ final class RequestChannel {
 		this.unanswered.put(question, verdict);
 		Subscription timer = this.scheduler.schedule(ANSWER_TIMEOUT.toNanos(), () -> end(question, Verdict.SILENT));
 		String text = String.join("\t", RUN, question.serial, request.job(), Objects.toString(request.time(), ""));
-		var unused = this.topic.sendAsync(owner, text).whenComplete((sent, failure) -> {
+		var _ = this.topic.sendAsync(owner, text).whenComplete((sent, failure) -> {
 			if (failure != null) {
 				this.scheduler.execute(() -> end(question, Verdict.SILENT));
 			}
@@ -81,7 +81,7 @@ final class RequestChannel {
 			else if (fields[0].equals(RUN) && fields.length >= 4) {
 				JobRequest request = new JobRequest(fields[2], fields[3].isEmpty() ? null : Instant.parse(fields[3]));
 				Verdict verdict = this.receiver.receive(request, sender);
-				var unused = this.topic.sendAsync(sender, String.join("\t", ANSWER, fields[1], verdict.name()));
+				var _ = this.topic.sendAsync(sender, String.join("\t", ANSWER, fields[1], verdict.name()));
 			}
 		}
 		catch (IllegalArgumentException | DateTimeException ex) {

@@ -75,7 +75,7 @@ public final class SavedRuns {
 				decode(job.name(), text).filter((saved) -> job.isRare())
 					.ifPresent((saved) -> restore(job, known, saved));
 			}
-			var unused = save(Objects.requireNonNullElse(this.host.recordOf(job.name()), known));
+			var _ = save(Objects.requireNonNullElse(this.host.recordOf(job.name()), known));
 		}
 	}
 
@@ -140,7 +140,7 @@ public final class SavedRuns {
 		this.store.savedRuns().forEach((id, value) -> {
 			if (value.time().isBefore(oldest)
 					&& decode(id, value.value()).map(JobRecord::next).filter(oldest::isBefore).isEmpty()) {
-				var unused = this.store.saveRun(id, null);
+				var _ = this.store.saveRun(id, null);
 			}
 		});
 		this.overview.scheduler().schedule(SWEEP_INTERVAL.toNanos(), this::sweep);

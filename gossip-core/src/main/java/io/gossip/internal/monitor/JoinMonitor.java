@@ -126,22 +126,18 @@ public final class JoinMonitor implements RunListener {
 
 	@Override
 	public void onFinding(Finding finding) {
-		if (finding instanceof Finding.JoinFailed failed) {
-			onJoinFailed(failed.outcomes());
-		}
-		else if (finding instanceof Finding.OtherCluster other) {
-			onOtherCluster(other.peer());
-		}
-		else if (finding instanceof Finding.IncompatiblePeer incompatible) {
-			onIncompatible(incompatible);
-		}
-		else if (finding instanceof Finding.Rejected rejected) {
-			onRejected(rejected);
-		}
-		else if (finding instanceof Finding.NameTaken taken) {
-			this.duplicate = taken.duplicate();
-			this.warnings.raise((this.node.phase() == NodePhase.JOINED) ? Warning.NAME_SHARED : Warning.NAME_TAKEN,
-					nameConflict());
+		switch (finding) {
+			case Finding.JoinFailed failed -> onJoinFailed(failed.outcomes());
+			case Finding.OtherCluster other -> onOtherCluster(other.peer());
+			case Finding.IncompatiblePeer incompatible -> onIncompatible(incompatible);
+			case Finding.Rejected rejected -> onRejected(rejected);
+			case Finding.NameTaken taken -> {
+				this.duplicate = taken.duplicate();
+				this.warnings.raise((this.node.phase() == NodePhase.JOINED) ? Warning.NAME_SHARED : Warning.NAME_TAKEN,
+						nameConflict());
+			}
+			default -> {
+			}
 		}
 	}
 

@@ -66,46 +66,32 @@ public final class NetworkMonitor implements RunListener {
 
 	@Override
 	public void onFinding(Finding finding) {
-		if (finding instanceof Finding.TcpOnly tcpOnly) {
-			onTcpOnly(tcpOnly.members());
-		}
-		else if (finding instanceof Finding.TcpFails failing) {
-			onTcpFails(failing.members());
-		}
-		else if (finding instanceof Finding.AddressReached) {
-			this.warnings.clear(Warning.ADDRESS_UNREACHABLE);
-		}
-		else if (finding instanceof Finding.AddressUnreachable unreachable) {
-			this.warnings.raise(Warning.ADDRESS_UNREACHABLE, describe(unreachable));
-			this.warnings.clear(Warning.SUSPECTED);
-		}
-		else if (finding instanceof Finding.Stalled) {
-			this.stalledNanos = this.clockNanos.getAsLong();
-		}
-		else if (finding instanceof Finding.Refuted) {
-			onRefuted();
-		}
-		else if (finding instanceof Finding.Flapping members) {
-			onFlapping(members.members());
-		}
-		else if (finding instanceof Finding.Overloaded) {
-			this.warnings.raise(Warning.OVERLOADED, "This node handles packets too late, so other members suspect it"
-					+ " or declare it failed. It comes back when it keeps up. Give this process more CPU time.");
-		}
-		else if (finding instanceof Finding.RateLimited) {
-			this.warnings
+		switch (finding) {
+			case Finding.TcpOnly tcpOnly -> onTcpOnly(tcpOnly.members());
+			case Finding.TcpFails failing -> onTcpFails(failing.members());
+			case Finding.AddressReached _ -> this.warnings.clear(Warning.ADDRESS_UNREACHABLE);
+			case Finding.AddressUnreachable unreachable -> {
+				this.warnings.raise(Warning.ADDRESS_UNREACHABLE, describe(unreachable));
+				this.warnings.clear(Warning.SUSPECTED);
+			}
+			case Finding.Stalled _ -> this.stalledNanos = this.clockNanos.getAsLong();
+			case Finding.Refuted _ -> onRefuted();
+			case Finding.Flapping members -> onFlapping(members.members());
+			case Finding.Overloaded _ -> this.warnings
+				.raise(Warning.OVERLOADED, "This node handles packets too late, so other members suspect it"
+						+ " or declare it failed. It comes back when it keeps up. Give this process more CPU time.");
+			case Finding.RateLimited _ -> this.warnings
 				.raise(Warning.RATE_LIMITED, "This node has postponed a message or rejected a write, because it"
 						+ " reached gossip.advanced.limits.max-broadcasts-per-second. Slow down, or raise the limit.");
-		}
-		else if (finding instanceof Finding.TableFull) {
-			this.warnings.raise(Warning.MEMBERS_LIMIT, "This node ignores new members, because it has reached gossip."
-					+ AdvancedSettings.MAX_MEMBERS + " (" + this.config.get(AdvancedSettings.MAX_MEMBERS)
-					+ "). Raise the limit on all members, unless /actuator/gossip lists some that should not exist.");
-		}
-		else if (finding instanceof Finding.NoFileDescriptor) {
-			this.warnings.raise(Warning.NO_FILE_DESCRIPTOR,
+			case Finding.TableFull _ -> this.warnings
+				.raise(Warning.MEMBERS_LIMIT, "This node ignores new members, because it has reached gossip."
+						+ AdvancedSettings.MAX_MEMBERS + " (" + this.config.get(AdvancedSettings.MAX_MEMBERS)
+						+ "). Raise the limit on all members, unless /actuator/gossip lists some that should not exist.");
+			case Finding.NoFileDescriptor _ -> this.warnings.raise(Warning.NO_FILE_DESCRIPTOR,
 					"Cannot open or accept TCP connections, because this process has run out of file descriptors."
 							+ " Joins and messages fail meanwhile. Look for a leak, or raise the limit (ulimit -n).");
+			default -> {
+			}
 		}
 	}
 

@@ -88,23 +88,26 @@ public final class PartitionMonitor implements RunListener {
 
 	@Override
 	public void onEvent(ClusterEvent event) {
-		if (event instanceof MemberEvent.Failed failed && this.node.isCertificateRevoked(failed.member())) {
-			// The silence of such a member says nothing about the network.
-			this.silences.remove(failed.member().id());
-		}
-		else if (event instanceof MemberEvent.Failed failed && !failed.processEnded()) {
-			long nowNanos = this.scheduler.nanoTime();
-			long pauseNanos = TimeUnit.MILLISECONDS.toNanos(((MemberRecord) failed.member()).toleratedPauseMillis());
-			this.silences.put(failed.member().id(), new Silence(failed.member(),
-					nowNanos - Math.max(pauseNanos, failed.suspectedFor().toNanos()), nowNanos));
-		}
-		else if (event instanceof MemberEvent.Joined joined) {
-			this.silences.remove(joined.member().id());
-		}
-		else if (event instanceof NodeEvent.Isolated || event instanceof NodeEvent.Reconnected) {
-			// A node that cannot join has these events too, but that is no partition.
-			this.isIsolated = this.node.isCutOff();
-			warnOfIsolation();
+		switch (event) {
+			case MemberEvent.Failed failed when this.node.isCertificateRevoked(failed.member()) -> {
+				// The silence of such a member says nothing about the network.
+				this.silences.remove(failed.member().id());
+			}
+			case MemberEvent.Failed failed when !failed.processEnded() -> {
+				long nowNanos = this.scheduler.nanoTime();
+				long pauseNanos = TimeUnit.MILLISECONDS
+					.toNanos(((MemberRecord) failed.member()).toleratedPauseMillis());
+				this.silences.put(failed.member().id(), new Silence(failed.member(),
+						nowNanos - Math.max(pauseNanos, failed.suspectedFor().toNanos()), nowNanos));
+			}
+			case MemberEvent.Joined joined -> this.silences.remove(joined.member().id());
+			case NodeEvent.Isolated _, NodeEvent.Reconnected _ -> {
+				// A node that cannot join has these events too, but that is no partition.
+				this.isIsolated = this.node.isCutOff();
+				warnOfIsolation();
+			}
+			default -> {
+			}
 		}
 		if (!(event instanceof NodeEvent.PhaseChanged)) {
 			checkSoon();

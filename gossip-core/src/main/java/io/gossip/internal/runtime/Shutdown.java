@@ -103,7 +103,7 @@ final class Shutdown implements RunListener {
 			if (this.state.phase() == NodePhase.JOINED && advanceTo(Stage.DRAINING)) {
 				this.log.draining();
 			}
-			var unused = this.ownership.drain(workTimeout(), true).thenRun(() -> this.drained.complete(null));
+			var _ = this.ownership.drain(workTimeout(), true).thenRun(() -> this.drained.complete(null));
 		});
 		return isAccepted ? this.drained : CompletableFuture.completedFuture(null);
 	}
@@ -111,7 +111,7 @@ final class Shutdown implements RunListener {
 	CompletableFuture<Void> leave() {
 		this.workTimeout.compareAndSet(null, WORK_TIMEOUT);
 		boolean isAccepted = this.scheduler.execute(() -> {
-			var unused = this.ownership.drain(workTimeout(), false)
+			var _ = this.ownership.drain(workTimeout(), false)
 				.thenCompose((done) -> sendLastMessages())
 				.thenRun(this::awaitLastBroadcast);
 		});
@@ -124,9 +124,7 @@ final class Shutdown implements RunListener {
 		long timeoutNanos = Math.min(CONFIRMATION_NANOS, this.node.config().get(Settings.LEAVE_TIMEOUT).toNanos());
 		this.scheduler.schedule(timeoutNanos, () -> confirmed.complete(null));
 		if (this.driver.isOpen()) {
-			var unused = this.node.topics()
-				.finish()
-				.thenRun(() -> this.scheduler.execute(() -> confirmed.complete(null)));
+			var _ = this.node.topics().finish().thenRun(() -> this.scheduler.execute(() -> confirmed.complete(null)));
 		}
 		return CompletableFuture.allOf(confirmed, this.ownership.whenTold(Duration.ofNanos(timeoutNanos)));
 	}

@@ -231,25 +231,27 @@ final class Startup implements RunListener {
 
 	@Override
 	public void onFinding(Finding finding) {
-		if (finding instanceof Finding.JoinFailed) {
-			onAttemptFailed();
-		}
-		else if (finding instanceof Finding.OwnAddress own && this.seeds.contains(own.address())) {
-			this.seeds = this.seeds.withOwn(own.address());
-			this.monitor.onOwnSeed(this.seeds);
-			reviewIsolation();
-		}
-		else if (finding instanceof Finding.Rejected rejected && isMismatch(rejected)) {
-			this.mismatch = rejected.problem();
-			this.refusal = this.mismatch;
-			if (!this.unheard.isEmpty()) {
-				this.joined.obtrudeException(new GossipException.NotTrusted(rejected.problem()));
-				endAttempt();
+		switch (finding) {
+			case Finding.JoinFailed _ -> onAttemptFailed();
+			case Finding.OwnAddress own when this.seeds.contains(own.address()) -> {
+				this.seeds = this.seeds.withOwn(own.address());
+				this.monitor.onOwnSeed(this.seeds);
+				reviewIsolation();
 			}
-		}
-		else if (finding instanceof Finding.Refuted) {
-			// A firewall or a route may have changed since the check at the join.
-			this.driver.input(GossipEngine::checkAddress);
+			case Finding.Rejected rejected when isMismatch(rejected) -> {
+				this.mismatch = rejected.problem();
+				this.refusal = this.mismatch;
+				if (!this.unheard.isEmpty()) {
+					this.joined.obtrudeException(new GossipException.NotTrusted(rejected.problem()));
+					endAttempt();
+				}
+			}
+			case Finding.Refuted _ -> {
+				// A firewall or a route may have changed since the check at the join.
+				this.driver.input(GossipEngine::checkAddress);
+			}
+			default -> {
+			}
 		}
 	}
 
@@ -398,17 +400,13 @@ final class Startup implements RunListener {
 
 	@Override
 	public void afterPhase(NodePhase phase) {
-		if (phase == NodePhase.JOINED) {
-			onJoined();
-		}
-		else if (phase == NodePhase.CONFLICT) {
-			fail(new GossipException.NameConflict(this.monitor.nameConflict()));
-		}
-		else if (phase == NodePhase.STOPPED) {
-			fail(new GossipException("The node was stopped before it had joined"));
-		}
-		else if (phase == NodePhase.LEAVING) {
-			this.attempted.complete(null);
+		switch (phase) {
+			case JOINED -> onJoined();
+			case CONFLICT -> fail(new GossipException.NameConflict(this.monitor.nameConflict()));
+			case STOPPED -> fail(new GossipException("The node was stopped before it had joined"));
+			case LEAVING -> this.attempted.complete(null);
+			default -> {
+			}
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -48,7 +49,7 @@ public record NodeCertificate(SSLContext context, List<String> cipherSuites, Lis
 		List<String> cipherSuites = node.cipherSuites();
 		List<X509Certificate> chain = ownChain(context, cipherSuites);
 		try {
-			chain.get(0).checkValidity(Date.from(now));
+			chain.getFirst().checkValidity(Date.from(now));
 		}
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
 			throw notValidNow(ex);
@@ -129,7 +130,7 @@ public record NodeCertificate(SSLContext context, List<String> cipherSuites, Lis
 
 	/** Returns when the certificate expires. */
 	public Instant end() {
-		return this.chain.get(0).getNotAfter().toInstant();
+		return this.chain.getFirst().getNotAfter().toInstant();
 	}
 
 	/** Returns the first to expire of the certificates in the chain that do so soon. */

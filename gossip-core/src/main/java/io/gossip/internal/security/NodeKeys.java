@@ -58,7 +58,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext, @Nullable
 		}
 		NodeKeys keys = of(config);
 		LocalSecret secret = config.get(Settings.ACCEPT_PLAINTEXT) ? LocalSecret.find() : null;
-		return (secret != null) ? new NodeKeys(List.of(keys.all.get(0), secret.key()), true, secret) : keys;
+		return (secret != null) ? new NodeKeys(List.of(keys.all.getFirst(), secret.key()), true, secret) : keys;
 	}
 
 	/** Returns the keys that the settings have, and that messages may therefore name. */
@@ -74,7 +74,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext, @Nullable
 	/** Describes the keys by their ids. Any thread may call this method. */
 	public SecurityStatus status(ClusterView view, int sessions) {
 		List<ClusterKey> keys = configured();
-		return new SecurityStatus(isEncrypted() || hasCertificate(), keys.isEmpty() ? null : keys.get(0).toString(),
+		return new SecurityStatus(isEncrypted() || hasCertificate(), keys.isEmpty() ? null : keys.getFirst().toString(),
 				(keys.size() < 2) ? null : keys.get(1).toString(), isEncrypted() && this.acceptsPlaintext,
 				pendingMembers(view), sessions);
 	}
@@ -86,7 +86,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext, @Nullable
 	private List<String> pendingMembers(ClusterView view) {
 		return isChanging() ? view.members()
 			.stream()
-			.filter((member) -> ((MemberRecord) member).keyId() != this.all.get(0).id())
+			.filter((member) -> ((MemberRecord) member).keyId() != this.all.getFirst().id())
 			.map(Member::name)
 			.sorted()
 			.toList() : List.of();

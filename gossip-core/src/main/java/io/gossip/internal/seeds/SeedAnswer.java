@@ -69,7 +69,7 @@ final class SeedAnswer {
 			if (!isOptional) {
 				this.required.add(address);
 			}
-			this.bySeed.get(this.bySeed.size() - 1).add(address);
+			this.bySeed.getLast().add(address);
 		}
 	}
 
@@ -79,7 +79,7 @@ final class SeedAnswer {
 	 */
 	void self(Address address) {
 		this.own.add(address);
-		this.bySeed.get(this.bySeed.size() - 1).add(address);
+		this.bySeed.getLast().add(address);
 	}
 
 	void problem(String seed, String what) {

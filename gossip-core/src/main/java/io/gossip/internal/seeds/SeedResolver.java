@@ -197,19 +197,17 @@ public final class SeedResolver {
 		try {
 			SeedSource source = SeedSource.parse(text);
 			answer.nextSeed();
-			if (source instanceof SeedSource.Host host) {
-				resolve(text, host.address(), host.isOptional(), answer);
-			}
-			else if (source instanceof SeedSource.Service service) {
-				resolve(text, service, answer);
-			}
-			else if (source instanceof SeedSource.ListFile file && !isInFile) {
-				for (String line : lines(text, file, answer)) {
-					resolve(line, true, answer);
+			switch (source) {
+				case SeedSource.Host(SeedAddress address, boolean isOptional) ->
+					resolve(text, address, isOptional, answer);
+				case SeedSource.Service service -> resolve(text, service, answer);
+				case SeedSource.ListFile file when !isInFile -> {
+					for (String line : lines(text, file, answer)) {
+						resolve(line, true, answer);
+					}
 				}
-			}
-			else {
-				answer.problem(text, "is in a seed file, but a seed file cannot name another one");
+				case SeedSource.ListFile _ ->
+					answer.problem(text, "is in a seed file, but a seed file cannot name another one");
 			}
 		}
 		catch (InvalidSettingException ex) {

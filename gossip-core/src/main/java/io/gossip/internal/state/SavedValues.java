@@ -241,7 +241,7 @@ public final class SavedValues {
 	/** Writes the files again, because somebody has deleted them. */
 	public void saveAgain() {
 		for (ValueSaver saver : this.savers) {
-			var unused = saver.saveNow();
+			var _ = saver.saveNow();
 		}
 	}
 
@@ -328,7 +328,7 @@ public final class SavedValues {
 			if (saver.kind != StoreKind.DATABASE) {
 				return isRetry ? FILE_RETRY_DELAY : DELAY;
 			}
-			Duration backoff = DATABASE_RETRY_DELAY.multipliedBy(1L << Math.min(Math.max(0, saver.refusals() - 1), 10));
+			Duration backoff = DATABASE_RETRY_DELAY.multipliedBy(1L << Math.clamp(saver.refusals() - 1, 0, 10));
 			return TURN.multipliedBy(turn())
 				.plus(isRetry ? Collections.min(List.of(backoff, COMPARISON_INTERVAL)) : DELAY);
 		}

@@ -127,7 +127,7 @@ final class ValueSaver {
 	/** Makes sure, from now on, that the store exists. */
 	void require() {
 		this.isRequired = true;
-		var unused = saveNow();
+		var _ = saveNow();
 	}
 
 	/**
@@ -166,7 +166,7 @@ final class ValueSaver {
 			return;
 		}
 		watch();
-		var unused = running.thenAccept((result) -> this.scheduler.execute(() -> end(result, revision, outcome)));
+		var _ = running.thenAccept((result) -> this.scheduler.execute(() -> end(result, revision, outcome)));
 	}
 
 	/** A comparison that hangs matters only once a change waits behind it. */
@@ -222,7 +222,7 @@ final class ValueSaver {
 		Values values = this.owner.values();
 		if (values.revision() != 0) {
 			boolean isComparison = !isBehind();
-			var unused = inBackground(values.export())
+			var _ = inBackground(values.export())
 				.thenAccept((result) -> this.next.complete(Optional.ofNullable(problemOf(result, isComparison))));
 		}
 		else {

@@ -75,8 +75,8 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 				.ifPresent((name) -> inDirectory.add(new ValueFile(
 						new StateFile(Objects.requireNonNull(this.stateDirectory), cluster, name).values(),
 						StoreKind.SHARED_FILE, warnings)));
-			stores.put(StoreKind.SHARED_FILE,
-					Takeover.of(inDirectory.get(0), inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
+			stores.put(StoreKind.SHARED_FILE, Takeover.of(inDirectory.getFirst(),
+					inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
 		}
 		boolean isHomeOutdated = inHome.stream().anyMatch(ValueFile::exists)
 				&& inDirectory.stream().anyMatch(ValueFile::mayHaveValues);

@@ -82,7 +82,7 @@ final class DirectSender {
 		byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().startId(), message.number, 0,
 				message.payload)
 			.encode();
-		var unused = this.messenger.send(route.receiver, route.topic, bytes).exceptionally((failure) -> {
+		var _ = this.messenger.send(route.receiver, route.topic, bytes).exceptionally((failure) -> {
 			finish(message, failure);
 			return null;
 		});

@@ -310,8 +310,8 @@ final class Inbox {
 		this.fetches++;
 		this.isFetching = true;
 		this.fetchedFrom = this.next;
-		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(),
-				this.next, this.sinceNanos, Math.max(this.next, this.known))
+		var _ = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(), this.next,
+				this.sinceNanos, Math.max(this.next, this.known))
 			.encode());
 	}
 

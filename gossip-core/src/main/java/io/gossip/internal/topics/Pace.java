@@ -61,13 +61,13 @@ final class Pace {
 		for (byte[] payload : payloads) {
 			this.bytes += History.ENTRY_BYTES + payload.length;
 		}
-		if (this.bytes - this.steps.get(this.steps.size() - 1).bytes < STEP_BYTES) {
+		if (this.bytes - this.steps.getLast().bytes < STEP_BYTES) {
 			return;
 		}
 		Step step = new Step(this.bytes, next, version);
 		this.steps.add(step);
 		while (this.bytes - this.steps.get(1).bytes >= WINDOW_BYTES) {
-			this.steps.remove(0);
+			this.steps.removeFirst();
 		}
 		if (this.isQuestionDue) {
 			this.subscribers.lacking(step).forEach(this.subscribers::ask);
@@ -99,7 +99,7 @@ final class Pace {
 
 	/** Returns those that hold the topic up, and forgives those that have caught up. */
 	private List<Member> findSlow() {
-		List<Member> lacking = this.subscribers.lacking(this.steps.get(0));
+		List<Member> lacking = this.subscribers.lacking(this.steps.getFirst());
 		this.leftBehind.retainAll(lacking);
 		return lacking.stream().filter((member) -> !this.leftBehind.contains(member)).toList();
 	}

@@ -150,7 +150,7 @@ final class Publisher {
 		long nowNanos = this.scheduler.nanoTime();
 		TopicChannel channel = feed.channel;
 		byte[] message = (payloads.size() == 1)
-				? envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payloads.get(0))
+				? envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payloads.getFirst())
 				: envelope(Envelope.Kind.BATCH, feed.history.next(), Envelope.join(payloads));
 		payloads.forEach((payload) -> this.histories.add(feed.history, nowNanos, payload));
 		feed.version = ++this.version;
@@ -297,8 +297,7 @@ final class Publisher {
 		Feed feed = this.feeds.get(fetch.topic());
 		long next = (feed != null) ? feed.history.next() : 0;
 		if (fetch.startId() == this.startId && fetch.known() > next) {
-			var unused = this.messenger.send(sender, null,
-					new Control.Rewind(fetch.topic(), this.startId, next).encode());
+			var _ = this.messenger.send(sender, null, new Control.Rewind(fetch.topic(), this.startId, next).encode());
 			return;
 		}
 		if (feed == null || fetch.startId() != this.startId
@@ -306,12 +305,12 @@ final class Publisher {
 			return;
 		}
 		List<History.Entry> entries = feed.history.find(this.scheduler.nanoTime(), fetch, MAX_REPLAY_BYTES);
-		long from = entries.isEmpty() ? next : entries.get(0).number();
-		var unused = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.startId, from,
+		long from = entries.isEmpty() ? next : entries.getFirst().number();
+		var _ = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.startId, from,
 				from + entries.size(), feed.history.hasDropped(fetch))
 			.encode());
 		for (History.Entry entry : entries) {
-			unused = this.messenger.send(sender, fetch.topic(),
+			var _ = this.messenger.send(sender, fetch.topic(),
 					envelope(Envelope.Kind.PUBLISHED, entry.number(), entry.payload()));
 		}
 		Receiver receiver = this.unconfirmed.get(sender.id());
@@ -447,7 +446,7 @@ final class Publisher {
 		});
 		Control summary = new Control.Summary(this.startId, this.version, this.scheduler.nanoTime(), this.isLeaving,
 				numbers);
-		var unused = this.messenger.send(member, null, summary.encode())
+		var _ = this.messenger.send(member, null, summary.encode())
 			.exceptionally((failure) -> giveUpIfLeaving(member.id(), failure));
 	}
 

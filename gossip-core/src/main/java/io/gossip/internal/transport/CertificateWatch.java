@@ -50,7 +50,7 @@ final class CertificateWatch {
 		}
 		this.current.findExpiring(this.clock.instant())
 			.ifPresent((expiring) -> this.log.certificateExpiring(expiring,
-					!expiring.equals(this.current.chain().get(0))));
+					!expiring.equals(this.current.chain().getFirst())));
 	}
 
 	private void refresh() {

@@ -8,7 +8,6 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.runtime.Inbound;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -99,7 +98,7 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 		payload.writeBytes(buffer, offset, length);
 		InetSocketAddress recipient = this.local.addresses().toSocketAddress(to);
 		// With a void promise, Netty reports a failure to exceptionCaught().
-		ChannelFuture unused = this.channel.write(new DatagramPacket(payload, recipient), this.channel.voidPromise());
+		var _ = this.channel.write(new DatagramPacket(payload, recipient), this.channel.voidPromise());
 		this.unflushed = true;
 	}
 

@@ -198,7 +198,7 @@ public final class EventLoopScheduler implements Scheduler {
 		boolean isInterrupted = Thread.interrupted();
 		try {
 			if (!this.isLoopShared) {
-				Future<?> unused = this.loop.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
+				var _ = this.loop.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
 				this.loop.awaitTermination(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			this.pool.shutdown();

@@ -116,7 +116,7 @@ final class HostAddresses {
 		}
 		List<InetAddress> choices = (this.setting != null) ? matching(this.setting)
 				: this.bound.isAnyLocalAddress() ? detected(seeds, current) : List.of(this.bound);
-		return (current != null && choices.contains(current)) ? current : choices.get(0);
+		return (current != null && choices.contains(current)) ? current : choices.getFirst();
 	}
 
 	private static List<InetAddress> detected(List<Address> seeds, @Nullable InetAddress current) throws IOException {

@@ -8,7 +8,6 @@ import io.gossip.internal.crypto.ConnectionCipher;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
@@ -261,7 +260,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	private void writeUnframed(byte[] bytes) {
 		// Within a frame, the rest of that frame has to serve as the sign of life.
 		if (this.channel != null && !this.writes.isWithinFrame()) {
-			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+			var _ = this.channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
 		}
 	}
 
@@ -273,7 +272,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 				this.peer.closeOutbound();
 			}
 			else if (this.channel instanceof DuplexChannel duplex) {
-				ChannelFuture unused = duplex.shutdownOutput();
+				var _ = duplex.shutdownOutput();
 			}
 		});
 	}

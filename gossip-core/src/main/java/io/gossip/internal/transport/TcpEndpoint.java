@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -542,7 +541,7 @@ public final class TcpEndpoint {
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 			TcpEndpoint.this.inbound.onDropped(DropReason.NO_FILE_DESCRIPTOR);
 			ChannelConfig config = context.channel().config().setAutoRead(false);
-			Future<?> unused = context.executor().schedule(() -> config.setAutoRead(true), 1, TimeUnit.SECONDS);
+			var _ = context.executor().schedule(() -> config.setAutoRead(true), 1, TimeUnit.SECONDS);
 		}
 
 	}

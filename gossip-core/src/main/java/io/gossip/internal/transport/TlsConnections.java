@@ -20,7 +20,6 @@ import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.FairExecutor;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -127,7 +126,7 @@ final class TlsConnections {
 
 		/** Tells the peer that no further frames follow, which a crash cannot do. */
 		void closeOutbound() {
-			ChannelFuture unused = this.tls.closeOutbound();
+			var _ = this.tls.closeOutbound();
 		}
 
 	}
@@ -158,7 +157,7 @@ final class TlsConnections {
 			else if (event instanceof SslHandshakeCompletionEvent end) {
 				if (end.cause() instanceof NotSslRecordException && this.connection.isInbound()) {
 					// Without an answer, the peer would think that nothing runs here.
-					ChannelFuture unused = context.pipeline()
+					var _ = context.pipeline()
 						.context(this.tls)
 						.writeAndFlush(Unpooled.wrappedBuffer(UNEXPECTED_MESSAGE));
 				}

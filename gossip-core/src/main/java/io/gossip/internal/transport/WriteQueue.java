@@ -102,7 +102,7 @@ final class WriteQueue {
 			this.isWriting = false;
 		}
 		while (this.waiting.isEmpty() && !this.afterWrites.isEmpty()) {
-			Runnable action = this.afterWrites.remove(0);
+			Runnable action = this.afterWrites.removeFirst();
 			open.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> action.run());
 		}
 	}

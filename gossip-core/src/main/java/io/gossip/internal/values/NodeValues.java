@@ -253,7 +253,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 	private NodeCalls.Call<Void> write(String key, @Nullable String value) {
 		check(key, value);
 		return NodeCalls.Call.of(() -> {
-			var unused = this.node.putValue(key, value, null);
+			var _ = this.node.putValue(key, value, null);
 		});
 	}
 

@@ -28,7 +28,7 @@ final class RunPicture {
 
 	static void write(Path file, Scenario scenario, ScenarioRun run, Report report) throws IOException {
 		SimulateOptions options = run.options();
-		Curve curve = (scenario.repeatsOneChange() && !report.curves().isEmpty()) ? report.curves().get(0) : null;
+		Curve curve = (scenario.repeatsOneChange() && !report.curves().isEmpty()) ? report.curves().getFirst() : null;
 		Strip strip = (curve != null) ? Strip.of(curve, options.zones()) : run.views().strip();
 		List<Traffic.Second> seconds = run.simulation().statistics().traffic().seconds();
 		if (curve == null) {

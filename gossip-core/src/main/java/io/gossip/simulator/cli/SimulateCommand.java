@@ -169,11 +169,11 @@ public final class SimulateCommand {
 	/** Rewords an error of picocli, so that all messages have the same form. */
 	private String describe(ParameterException error) {
 		if (error instanceof UnmatchedArgumentException unmatched) {
-			return "option '" + unmatched.getUnmatched().get(0) + "' is unknown; choose one of "
+			return "option '" + unmatched.getUnmatched().getFirst() + "' is unknown; choose one of "
 					+ String.join(", ", this.spec.options().stream().map(OptionSpec::longestName).toList());
 		}
 		if (error instanceof MissingParameterException missing
-				&& missing.getMissing().get(0) instanceof OptionSpec option) {
+				&& missing.getMissing().getFirst() instanceof OptionSpec option) {
 			return "option " + option.longestName() + " needs a value";
 		}
 		if (error.getCause() instanceof TypeConversionException cause

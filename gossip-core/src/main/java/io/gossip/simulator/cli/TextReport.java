@@ -137,7 +137,7 @@ final class TextReport {
 		return report.figures()
 			.stream()
 			.filter((figure) -> figure.name().equals(name))
-			.map((figure) -> figure.parts().get(0).value())
+			.map((figure) -> figure.parts().getFirst().value())
 			.findFirst()
 			.orElseThrow();
 	}

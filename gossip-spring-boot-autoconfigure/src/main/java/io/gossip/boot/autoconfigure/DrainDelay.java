@@ -74,7 +74,7 @@ final class DrainDelay implements SmartLifecycle, BeanNameAware {
 	@Override
 	public void stop() {
 		this.isRunning = false;
-		var unused = this.node.drainAsync(this.workTimeout);
+		var _ = this.node.drainAsync(this.workTimeout);
 		GossipCluster cluster = this.node.cluster();
 		if (this.node.phase() != NodePhase.JOINED || cluster.view().size() <= 1
 				|| ServiceMetadata.portOf(cluster.localMember().metadata()) == null) {

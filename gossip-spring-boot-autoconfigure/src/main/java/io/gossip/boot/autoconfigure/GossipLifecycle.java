@@ -212,7 +212,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (this.context.equals(event.getApplicationContext())) {
-			var unused = this.node.drainAsync(this.workTimeout);
+			var _ = this.node.drainAsync(this.workTimeout);
 		}
 	}
 

@@ -115,7 +115,7 @@ public final class PropertyCheck {
 
 		});
 		if (!mistakes.isEmpty() && takesEffect.test(bound.get())) {
-			throw mistakes.get(0);
+			throw mistakes.getFirst();
 		}
 	}
 

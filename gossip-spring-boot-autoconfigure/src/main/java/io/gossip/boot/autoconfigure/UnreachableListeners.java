@@ -70,7 +70,7 @@ final class UnreachableListeners {
 					.test(ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, type)))
 				.toList();
 			if (!accepted.isEmpty() && accepted.stream().allMatch(Class::isInterface)) {
-				warn(name, accepted.get(0));
+				warn(name, accepted.getFirst());
 			}
 		});
 	}

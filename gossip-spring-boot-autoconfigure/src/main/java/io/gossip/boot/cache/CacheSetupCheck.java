@@ -76,7 +76,7 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 								+ " the name to gossip.cache.unshared");
 			}
 			if (channel.caches().isEmpty() && found.stream().noneMatch(SharedCache.class::isInstance)) {
-				if (isForeign(managers.get(0))) {
+				if (isForeign(managers.getFirst())) {
 					throw unshareable(channel.name(), NO_MANAGER);
 				}
 				throw unshareable(channel.name(), "the chosen cache manager has no local cache of that name. Correct or"
@@ -87,7 +87,7 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		CacheAnnotations annotations = new CacheAnnotations(this.beans, this.decorator, this.caches, this.properties);
 		annotations.check(aspects);
 		if (this.hasPeers && named.isEmpty() && hasPlainResolver(aspects)) {
-			annotations.refuseForgotten(managers.get(0));
+			annotations.refuseForgotten(managers.getFirst());
 		}
 		reportCaches(annotations.unlisted());
 	}

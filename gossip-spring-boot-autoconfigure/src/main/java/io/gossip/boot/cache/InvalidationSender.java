@@ -139,7 +139,7 @@ final class InvalidationSender {
 				messages.add(new Invalidation(null, new ArrayList<>()));
 				bytes = 0;
 			}
-			messages.get(messages.size() - 1).keys().add(key);
+			messages.getLast().keys().add(key);
 			bytes += 2 + key.remaining();
 		}
 		this.clear = null;
@@ -149,9 +149,9 @@ final class InvalidationSender {
 
 	private void publish(Invalidation message) {
 		for (Topic<Invalidation> topic : this.topics) {
-			var unused = topic.publishAsync(message).whenComplete((nothing, failure) -> {
+			var _ = topic.publishAsync(message).whenComplete((nothing, failure) -> {
 				if (failure == null) {
-					this.keysSent.add(topic.equals(this.topics.get(0)) ? message.keys().size() : 0);
+					this.keysSent.add(topic.equals(this.topics.getFirst()) ? message.keys().size() : 0);
 				}
 				else if (this.onUnsent.getAsBoolean()) {
 					// The node is not a member at the moment.

@@ -142,7 +142,8 @@ final class KeyCodec {
 		}
 		List<@Nullable Object> parts = new ArrayList<>();
 		FIELDS.get(whole.getClass()).forEach((field) -> parts.add(ReflectionUtils.getField(field, whole)));
-		return (whole instanceof SimpleKey) ? Arrays.asList((Object[]) Objects.requireNonNull(parts.get(0))) : parts;
+		return (whole instanceof SimpleKey) ? Arrays.asList((Object[]) Objects.requireNonNull(parts.getFirst()))
+				: parts;
 	}
 
 	/**

@@ -29,10 +29,10 @@ import org.springframework.cache.Cache;
 final class LocalEntries {
 
 	/**
-	 * Has a value while the thread applies an invalidation. The cache behind a
+	 * Is bound while the thread applies an invalidation. The cache behind a
 	 * {@link SharedCache} may lead to another one, which must not send it again.
 	 */
-	private static final ThreadLocal<Boolean> APPLYING = new ThreadLocal<>();
+	private static final ScopedValue<Boolean> APPLYING = ScopedValue.newInstance();
 
 	final Loads loads;
 
@@ -165,16 +165,7 @@ final class LocalEntries {
 
 	/** Removes without marking the running loads, which must be marked or valid. */
 	static void remove(Cache cache, @Nullable Object key) {
-		boolean isOutermost = !isApplying();
-		APPLYING.set(true);
-		try {
-			evictOrClear(AfterCompletion.unwrap(cache), key);
-		}
-		finally {
-			if (isOutermost) {
-				APPLYING.remove();
-			}
-		}
+		ScopedValue.where(APPLYING, true).run(() -> evictOrClear(AfterCompletion.unwrap(cache), key));
 	}
 
 	private static void evictOrClear(Cache cache, @Nullable Object key) {
@@ -187,7 +178,7 @@ final class LocalEntries {
 	}
 
 	static boolean isApplying() {
-		return APPLYING.get() != null;
+		return APPLYING.isBound();
 	}
 
 	/** The second half of an invalidation of all caches. */

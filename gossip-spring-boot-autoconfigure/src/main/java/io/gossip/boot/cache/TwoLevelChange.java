@@ -78,7 +78,7 @@ final class TwoLevelChange extends NoOpCache {
 
 	/** Does nothing outside a transaction. Here and below, null stands for all keys. */
 	private void evictAtCompletion(@Nullable Object key) {
-		var unused = this.completion.test(() -> evictBothLevels(key));
+		var _ = this.completion.test(() -> evictBothLevels(key));
 	}
 
 	private void evictBothLevels(@Nullable Object key) {

@@ -148,7 +148,7 @@ class ClusterValuesEndpoint {
 			for (String each : writesFor(key, value, spellings)) {
 				ValueChange change = this.node.services().changeValue(each, each.equals(key) ? value : null, user);
 				changes.add(change);
-				if (spellings.isEmpty() || each.equals(spellings.get(0))) {
+				if (spellings.isEmpty() || each.equals(spellings.getFirst())) {
 					previous = change.previous();
 				}
 			}

@@ -58,30 +58,24 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 		Boolean processEnded = null;
 		String change = null;
 		List<String> details = null;
-		if (event instanceof MemberEvent.Suspected suspected) {
-			accuser = name(suspected.accuser(), view);
-		}
-		else if (event instanceof MemberEvent.Failed failed) {
-			accuser = (failed.accuser() != null) ? name(failed.accuser(), view) : null;
-			confirmations = failed.confirmations();
-			suspectedMillis = failed.suspectedFor().toMillis();
-			processEnded = failed.processEnded();
-		}
-		else if (event instanceof MemberEvent.Updated updated) {
-			change = changeOf(updated, time);
-			details = differences(updated.previous(), updated.member());
-		}
-		else if (event instanceof MemberEvent.Joined joined) {
-			change = arrivalOf(joined.member(), self, time);
-		}
-		else if (event instanceof NodeEvent.NameConflict conflict) {
-			change = "duplicate at " + conflict.duplicate();
-		}
-		else if (event instanceof NodeEvent.ZoneUnreachable unreachable) {
-			change = unreachable.zone().name();
-		}
-		else if (event instanceof NodeEvent.ZoneReachable reachable) {
-			change = reachable.zone().name();
+		switch (event) {
+			case MemberEvent.Suspected suspected -> accuser = name(suspected.accuser(), view);
+			case MemberEvent.Failed failed -> {
+				accuser = (failed.accuser() != null) ? name(failed.accuser(), view) : null;
+				confirmations = failed.confirmations();
+				suspectedMillis = failed.suspectedFor().toMillis();
+				processEnded = failed.processEnded();
+			}
+			case MemberEvent.Updated updated -> {
+				change = changeOf(updated, time);
+				details = differences(updated.previous(), updated.member());
+			}
+			case MemberEvent.Joined joined -> change = arrivalOf(joined.member(), self, time);
+			case NodeEvent.NameConflict conflict -> change = "duplicate at " + conflict.duplicate();
+			case NodeEvent.ZoneUnreachable unreachable -> change = unreachable.zone().name();
+			case NodeEvent.ZoneReachable reachable -> change = reachable.zone().name();
+			default -> {
+			}
 		}
 		Member subject = self;
 		long incarnation = view.find(self.id()).map(MemberStatus::incarnation).orElse(0L);

@@ -155,7 +155,7 @@ public final class JdbcTable {
 	 */
 	@SuppressWarnings("try") // the block only closes what prepare() returns
 	public <T> T use(boolean mayCreate, Work<T> work) throws SQLException {
-		try (Connection connection = this.dataSource.getConnection(); Restored unused = prepare(connection)) {
+		try (Connection connection = this.dataSource.getConnection(); Restored _ = prepare(connection)) {
 			try {
 				return work.apply(connection);
 			}

@@ -53,7 +53,7 @@ final class ExternalContainer {
 		}
 		List<Connector> plain = connectors.stream().filter((connector) -> !connector.isSecure()).toList();
 		List<Connector> choices = plain.isEmpty() ? connectors : plain;
-		return (choices.size() == 1) ? choices.get(0) : null;
+		return (choices.size() == 1) ? choices.getFirst() : null;
 	}
 
 	record Connector(int port, boolean isSecure) {

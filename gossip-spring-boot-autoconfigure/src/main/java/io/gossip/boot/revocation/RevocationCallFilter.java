@@ -1,7 +1,6 @@
 package io.gossip.boot.revocation;
 
 import io.gossip.Member;
-import io.gossip.Subscription;
 import io.gossip.boot.CallFilter;
 import io.gossip.revocation.Revocations;
 
@@ -21,7 +20,7 @@ final class RevocationCallFilter implements CallFilter {
 
 	@Override
 	public void onChange(Runnable listener) {
-		Subscription unused = this.revocations.observe(listener);
+		var _ = this.revocations.observe(listener);
 	}
 
 }

@@ -74,7 +74,7 @@ final class ValueTable implements ValueStore {
 			catch (SQLException ex) {
 				if (JdbcTable.isMissing(ex)) {
 					// The caller learns that the table lacks all its entries.
-					var unused = merge.apply(List.of());
+					var _ = merge.apply(List.of());
 				}
 				if (!JdbcTable.isConflict(ex)) {
 					throw describe(ex, isConnected.get());

@@ -154,7 +154,7 @@ public final class SyncSchedule {
 			this.tableVersion = this.table.version();
 			this.fruitless = 0;
 		}
-		int doublings = Math.min(Math.max(this.fruitless - PROMPT_SYNCS, 0), MAX_DOUBLINGS);
+		int doublings = Math.clamp(this.fruitless - PROMPT_SYNCS, 0, MAX_DOUBLINGS);
 		if (differsNanos < delayNanos
 				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, MIN_INTERVAL_NANOS) << doublings) {
 			return false;

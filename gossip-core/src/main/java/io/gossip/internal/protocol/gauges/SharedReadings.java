@@ -161,7 +161,7 @@ public final class SharedReadings implements ProbePiggyback {
 		}
 		List<GaugeTable.Row> section = null;
 		for (List<GaugeTable.Row> each : this.sections) {
-			section = Arrays.equals(each.get(0).gauges, row.gauges) ? each : section;
+			section = Arrays.equals(each.getFirst().gauges, row.gauges) ? each : section;
 		}
 		int bytes = ROW_BYTES + Short.BYTES * row.gauges.length
 				+ ((section != null) ? 0 : SECTION_BYTES + Integer.BYTES * row.gauges.length);
@@ -179,7 +179,7 @@ public final class SharedReadings implements ProbePiggyback {
 	}
 
 	private static void write(long nowNanos, WireWriter writer, List<GaugeTable.Row> section) {
-		int[] gauges = section.get(0).gauges;
+		int[] gauges = section.getFirst().gauges;
 		writer.writeByte(gauges.length).writeByte(section.size());
 		for (int gauge : gauges) {
 			writer.writeInt(gauge);

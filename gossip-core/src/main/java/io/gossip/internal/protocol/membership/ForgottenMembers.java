@@ -30,7 +30,7 @@ public final class ForgottenMembers {
 	 * 32,768, that limit is used instead
 	 */
 	public ForgottenMembers(int capacity) {
-		this.capacity = Math.min(Math.max(capacity, MIN_CAPACITY), MAX_CAPACITY);
+		this.capacity = Math.clamp(capacity, MIN_CAPACITY, MAX_CAPACITY);
 	}
 
 	/**

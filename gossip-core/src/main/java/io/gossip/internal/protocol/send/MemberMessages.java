@@ -66,7 +66,7 @@ public final class MemberMessages {
 		// Rounded down, so that the silence does not grow with each hop.
 		long silentMillis = (nowNanos - this.suspicions.silentSinceNanos(slot)) / 1_000_000;
 		return this.encoder.accusation(this.table.id(slot), this.table.incarnation(slot), this.table.startId(slot),
-				ageMillis, accuser, (int) Math.min(Math.max(silentMillis, 0), WireLimits.MAX_AGE_MILLIS),
+				ageMillis, accuser, Math.clamp(silentMillis, 0, WireLimits.MAX_AGE_MILLIS),
 				this.suspicions.hasCrashed(slot));
 	}
 

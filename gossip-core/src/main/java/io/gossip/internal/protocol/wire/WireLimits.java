@@ -118,7 +118,7 @@ public final class WireLimits {
 	public static int ageMillis(long nowNanos, long bornNanos) {
 		// If every node rounded down, an update would look younger with each hop.
 		long millis = (nowNanos - bornNanos + 500_000) / 1_000_000;
-		return (int) Math.min(Math.max(millis, 0), MAX_AGE_MILLIS);
+		return Math.clamp(millis, 0, MAX_AGE_MILLIS);
 	}
 
 }

@@ -23,7 +23,7 @@ public final class Row {
 	 * has this state.
 	 */
 	public void add(long fromNanos, State state) {
-		if (this.spans.isEmpty() || this.spans.get(this.spans.size() - 1).state() != state) {
+		if (this.spans.isEmpty() || this.spans.getLast().state() != state) {
 			this.spans.add(new Span(fromNanos, state));
 		}
 	}

@@ -55,7 +55,7 @@ public final class JsonReport {
 	}
 
 	private static void value(StringBuilder json, Figure figure) {
-		Figure.Part first = figure.parts().get(0);
+		Figure.Part first = figure.parts().getFirst();
 		if (first.key().isEmpty()) {
 			value(json, first);
 			return;

@@ -30,7 +30,7 @@ public final class Plot {
 
 	public static String of(Curve curve) {
 		int changes = curve.incidents().size();
-		Samples samples = (changes == 1) ? curve.incidents().get(0).spread() : curve.slowest();
+		Samples samples = (changes == 1) ? curve.incidents().getFirst().spread() : curve.slowest();
 		long drawn = samples.max();
 		long ninetyNine = Math.max(1, samples.quantile(0.99));
 		boolean hasTail = drawn > TAIL * ninetyNine;

@@ -76,7 +76,7 @@ public final class Report {
 	 */
 	public void answer(Change change, List<Incident> incidents) {
 		curve(change, incidents);
-		answer(this.curves.isEmpty() ? "Nothing was measured" : this.curves.get(this.curves.size() - 1).answer());
+		answer(this.curves.isEmpty() ? "Nothing was measured" : this.curves.getLast().answer());
 	}
 
 	public void word(String name, String value) {

@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Finds out whether standard error is a terminal, so that progress can be shown on it.
  */
@@ -29,33 +27,14 @@ public final class Terminal {
 			return isTerminal(Files.readSymbolicLink(STANDARD_ERROR).toString());
 		}
 		catch (IOException | UnsupportedOperationException ex) {
-			return isConsole(System.console());
+			Console console = System.console();
+			return console != null && console.isTerminal();
 		}
 	}
 
 	/** Returns whether a device path belongs to a terminal. */
 	public static boolean isTerminal(String device) {
 		return DEVICES.stream().anyMatch(device::startsWith);
-	}
-
-	/**
-	 * Returns whether a console is a terminal. If there is no terminal,
-	 * {@link System#console()} returns null in most JDKs. JDK 22 to 24 return a console
-	 * even then, and only {@code Console.isTerminal()} can tell.
-	 */
-	private static boolean isConsole(@Nullable Console console) {
-		if (console == null) {
-			return false;
-		}
-		try {
-			return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-		}
-		catch (NoSuchMethodException ex) {
-			return true;
-		}
-		catch (ReflectiveOperationException ex) {
-			return false;
-		}
 	}
 
 }

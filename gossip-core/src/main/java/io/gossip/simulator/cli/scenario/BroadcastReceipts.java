@@ -41,8 +41,8 @@ final class BroadcastReceipts {
 		this.sentNanos.add(world.nowNanos());
 		String topic = Integer.toString(this.sentNanos.size() - 1);
 		if (!world.broadcast(origin, MessageBody.encode(topic, new byte[bytes]))) {
-			this.tookNanos.remove(this.tookNanos.size() - 1);
-			this.sentNanos.remove(this.sentNanos.size() - 1);
+			this.tookNanos.removeLast();
+			this.sentNanos.removeLast();
 			this.refused++;
 		}
 	}

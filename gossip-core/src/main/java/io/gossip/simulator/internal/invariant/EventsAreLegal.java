@@ -89,19 +89,17 @@ final class EventsAreLegal implements Invariant {
 
 		/** Returns the state after an event, or null if the event cannot happen now. */
 		private @Nullable MemberState after(MemberEvent event) {
-			if (event instanceof MemberEvent.Joined || !this.state.isLive()) {
-				return (event instanceof MemberEvent.Joined && !this.state.isLive()) ? MemberState.ALIVE : null;
+			if (!this.state.isLive()) {
+				return (event instanceof MemberEvent.Joined) ? MemberState.ALIVE : null;
 			}
-			if (event instanceof MemberEvent.Suspected) {
-				return (this.state == MemberState.ALIVE) ? MemberState.SUSPECT : null;
-			}
-			if (event instanceof MemberEvent.Recovered) {
-				return (this.state == MemberState.SUSPECT) ? MemberState.ALIVE : null;
-			}
-			if (event instanceof MemberEvent.Updated) {
-				return this.state;
-			}
-			return (event instanceof MemberEvent.Failed) ? MemberState.FAILED : MemberState.LEFT;
+			return switch (event) {
+				case MemberEvent.Joined _ -> null;
+				case MemberEvent.Suspected _ -> (this.state == MemberState.ALIVE) ? MemberState.SUSPECT : null;
+				case MemberEvent.Recovered _ -> (this.state == MemberState.SUSPECT) ? MemberState.ALIVE : null;
+				case MemberEvent.Updated _ -> this.state;
+				case MemberEvent.Failed _ -> MemberState.FAILED;
+				case MemberEvent.Left _ -> MemberState.LEFT;
+			};
 		}
 
 	}

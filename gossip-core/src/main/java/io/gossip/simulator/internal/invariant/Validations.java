@@ -55,7 +55,7 @@ public final class Validations {
 
 	private static @Nullable String oneView(World world) {
 		for (List<Node> group : groups(world)) {
-			Node first = group.get(0);
+			Node first = group.getFirst();
 			for (Node node : group) {
 				if (node.phase() != NodePhase.JOINED) {
 					return node.name() + " is " + node.phase() + ", not JOINED";
@@ -120,7 +120,7 @@ public final class Validations {
 
 	private static List<Node> groupOf(World world, List<List<Node>> groups, Node node) {
 		for (List<Node> group : groups) {
-			int representative = group.get(0).index();
+			int representative = group.getFirst().index();
 			if (!world.network().isBlocked(representative, node.index())
 					|| !world.network().isBlocked(node.index(), representative)) {
 				return group;

@@ -484,7 +484,7 @@ public final class ConnectionModel {
 	public void closeAll(NetworkNode client) {
 		List<Connection> open = client.connections();
 		while (!open.isEmpty()) {
-			close(open.get(open.size() - 1));
+			close(open.getLast());
 		}
 	}
 

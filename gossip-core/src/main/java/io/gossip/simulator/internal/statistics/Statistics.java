@@ -184,21 +184,21 @@ public final class Statistics implements Counters.Listener {
 			return;
 		}
 		this.events++;
-		if (event instanceof MemberEvent.Joined) {
-			this.figures.get(observer.index()).livePeerCount++;
-		}
-		else if (event instanceof MemberEvent.Left) {
-			this.figures.get(observer.index()).livePeerCount--;
-		}
-		else if (event instanceof MemberEvent.Failed failed) {
-			this.figures.get(observer.index()).livePeerCount--;
-			this.failures++;
-			ObservedNode accuser = (failed.accuser() != null) ? this.byId.get(failed.accuser()) : null;
-			this.falsePositives.onFailed(observer, subject, event, (accuser != null) ? accuser : observer);
-		}
-		else if (event instanceof MemberEvent.Suspected) {
-			this.suspicions++;
-			this.falsePositives.onSuspected(observer, subject, event);
+		switch (event) {
+			case MemberEvent.Joined _ -> this.figures.get(observer.index()).livePeerCount++;
+			case MemberEvent.Left _ -> this.figures.get(observer.index()).livePeerCount--;
+			case MemberEvent.Failed failed -> {
+				this.figures.get(observer.index()).livePeerCount--;
+				this.failures++;
+				ObservedNode accuser = (failed.accuser() != null) ? this.byId.get(failed.accuser()) : null;
+				this.falsePositives.onFailed(observer, subject, event, (accuser != null) ? accuser : observer);
+			}
+			case MemberEvent.Suspected _ -> {
+				this.suspicions++;
+				this.falsePositives.onSuspected(observer, subject, event);
+			}
+			case MemberEvent.Recovered _, MemberEvent.Updated _ -> {
+			}
 		}
 	}
 

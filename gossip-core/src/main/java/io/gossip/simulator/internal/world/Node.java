@@ -541,7 +541,7 @@ public final class Node implements ObservedNode {
 			return;
 		}
 		int leaving = this.epoch;
-		var unused = this.runtime.gossipNode().leaveAsync().thenRun(() -> {
+		var _ = this.runtime.gossipNode().leaveAsync().thenRun(() -> {
 			if (this.epoch == leaving) {
 				stop();
 			}
