@@ -46,7 +46,8 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	 */
 	public static final Comparator<JobRecord> ORDER = Comparator
 		.comparing((JobRecord record) -> record.stage != Stage.DECLARED)
-		.thenComparing((one, other) -> one.time.compareTo(other.time) * ((one.stage == Stage.DECLARED) ? -1 : 1))
+		.thenComparing((one, other) -> (one.stage == Stage.DECLARED) ? other.time.compareTo(one.time)
+				: one.time.compareTo(other.time))
 		.thenComparing((record) -> record.stage != Stage.RUNNING)
 		.thenComparingInt(JobRecord::attempt)
 		.thenComparing((one, other) -> Integer.signum(one.revision - other.revision))

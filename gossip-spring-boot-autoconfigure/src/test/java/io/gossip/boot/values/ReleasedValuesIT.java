@@ -77,7 +77,7 @@ class ReleasedValuesIT {
 	@Test
 	void theSharedFileGivesItsValuesItsPauseAndItsLastRun() throws IOException {
 		restore(SHARED);
-		assertLastRun("05.354675588", "05.389435779", Duration.ofMillis(1), DIRECTORY);
+		assertLastRun("05.354675588", "05.389435779", Duration.ofMillis(1), null, DIRECTORY);
 		assertOpens("05.404123", "05.420", DIRECTORY);
 	}
 
@@ -89,7 +89,8 @@ class ReleasedValuesIT {
 		if (hasSharedFile) {
 			restore(SHARED);
 		}
-		assertLastRun("05.354675588", "05.389435779", Duration.ofMillis(1), DIRECTORY);
+		assertLastRun("05.354675588", "05.389435779", Duration.ofMillis(1), "java.lang.IllegalStateException",
+				DIRECTORY);
 	}
 
 	@Test
@@ -99,7 +100,7 @@ class ReleasedValuesIT {
 			for (String script : List.of("gossip_values.schema", "gossip_values.rows")) {
 				statement.execute(new String(Golden.bytes(RECORDING, script), StandardCharsets.UTF_8));
 			}
-			assertLastRun("05.901086703", "05.961840667", Duration.ZERO, "--gossip.values.store=jdbc");
+			assertLastRun("05.901086703", "05.961840667", Duration.ZERO, null, "--gossip.values.store=jdbc");
 			assertOpens("05.971943", "05.996", "--gossip.values.store=jdbc");
 		}
 	}
@@ -119,11 +120,12 @@ class ReleasedValuesIT {
 		}
 	}
 
-	private void assertLastRun(String scheduled, String started, Duration duration, String argument) {
+	/** Only the file of a named instance has the class of a failure. */
+	private void assertLastRun(String scheduled, String started, Duration duration, String failure, String argument) {
 		try (ConfigurableApplicationContext context = start(argument)) {
 			TestNode.await("the last run", () -> job(context).map(JobStatus::lastRun).isPresent());
 			assertThat(job(context).orElseThrow().lastRun()).isEqualTo(new JobStatus.Run(at(scheduled), at(started),
-					duration, "orders-1", JobStatus.Outcome.FAILED, "java.lang.IllegalStateException"));
+					duration, "orders-1", JobStatus.Outcome.FAILED, failure));
 		}
 	}
 

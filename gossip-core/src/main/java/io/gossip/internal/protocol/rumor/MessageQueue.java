@@ -142,6 +142,7 @@ public final class MessageQueue {
 	}
 
 	/** Removes the message with this very array, because a newer one supersedes it. */
+	@SuppressWarnings("ReferenceEquality")
 	public void remove(byte[] body) {
 		if (this.entries.removeIf((entry) -> entry.body == body)) {
 			countFresh();

@@ -29,6 +29,7 @@ public final class WireReader {
 	 * @param length the number of bytes
 	 * @return this reader
 	 */
+	@SuppressWarnings("ReferenceEquality")
 	public WireReader wrap(byte[] source, int offset, int length) {
 		if (this.buffer != source) {
 			// With some garbage collectors, it is costly to store a reference. Most calls

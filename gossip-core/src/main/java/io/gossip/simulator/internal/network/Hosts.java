@@ -40,6 +40,7 @@ public final class Hosts {
 	}
 
 	/** Removes a node from a host, unless another node has taken the host meanwhile. */
+	@SuppressWarnings("ReferenceEquality")
 	public void vacate(int host, NetworkNode node) {
 		if (this.residents[host] == node) {
 			this.residents[host] = null;
