@@ -159,7 +159,8 @@ public final class StateKeeper {
 		this.stored = all;
 		try {
 			boolean isDeleted = !all.versions().equals(Versions.NONE) && !Files.exists(this.file.path());
-			if (records != null || (isDeleted && !all.jobs().isEmpty())) {
+			// A deletion during an earlier write may have taken only this file.
+			if (records != null || (!all.jobs().isEmpty() && !Files.exists(this.file.jobs().file().path()))) {
 				this.file.jobs().write(all.jobs());
 			}
 			if (isDeleted) {
