@@ -80,7 +80,8 @@ public final class NodeRuntime {
 
 	private final CompletableFuture<Void> terminated = new CompletableFuture<>();
 
-	private volatile CompletableFuture<Void> joined = new CompletableFuture<>();
+	/** Completes when the current run, or else the next, has a verdict. */
+	private volatile CompletableFuture<Admission> decided = new CompletableFuture<>();
 
 	private volatile @Nullable NodeRun run;
 
@@ -210,14 +211,14 @@ public final class NodeRuntime {
 					return;
 				}
 				previous.shutdown.halt();
-				if (this.joined.isDone()) {
-					this.joined = new CompletableFuture<>();
+				if (this.decided.isDone()) {
+					this.decided = new CompletableFuture<>();
 				}
 			}
 			this.id = chooseId();
 			StateFile file = StateFile.open(this.config,
 					(problem) -> this.components.warnings().raise(Warning.STATE_UNUSABLE, "full", problem));
-			new NodeRun(this.components, this.id, this.transport.bind(this.config), file, this.joined)
+			new NodeRun(this.components, this.id, this.transport.bind(this.config), file, this.decided)
 				.start(isContinued ? previous : null, (opened) -> {
 					checkOpen();
 					this.run = opened;
@@ -236,7 +237,10 @@ public final class NodeRuntime {
 
 	public boolean awaitJoined(Duration timeout) {
 		try {
-			this.calls.await(this.joined, timeout);
+			String refusal = this.calls.await(this.decided, timeout).refusal();
+			if (refusal != null) {
+				throw new GossipException.NotTrusted(refusal);
+			}
 			this.components.values().awaitDerivations();
 			return true;
 		}
@@ -344,10 +348,10 @@ public final class NodeRuntime {
 
 	private void shutDown() {
 		// Wait for a start that is in progress. Later ones find the node closed.
-		CompletableFuture<Void> lastJoin;
+		CompletableFuture<Admission> lastJoin;
 		this.starting.lock();
 		try {
-			lastJoin = this.joined;
+			lastJoin = this.decided;
 		}
 		finally {
 			this.starting.unlock();

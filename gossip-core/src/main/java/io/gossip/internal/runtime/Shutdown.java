@@ -165,7 +165,7 @@ final class Shutdown implements RunListener {
 	}
 
 	private void finishLeave() {
-		this.startup.endSearch();
+		this.startup.search.end();
 		advanceTo(Stage.LEFT);
 		this.left.complete(null);
 	}
@@ -227,7 +227,7 @@ final class Shutdown implements RunListener {
 	private synchronized void end(NodePhase phase) {
 		if (advanceTo(Stage.HALTED)) {
 			this.driver.close();
-			this.startup.endSearch();
+			this.startup.search.end();
 			this.resources.exchange.close();
 			this.node.warnings().reset();
 			if (this.resources.keeper != null) {

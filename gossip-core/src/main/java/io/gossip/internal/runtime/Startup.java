@@ -1,8 +1,7 @@
 package io.gossip.internal.runtime;
 
-import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -11,33 +10,27 @@ import java.util.function.Consumer;
 import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
+import io.gossip.Member;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.events.RunListener;
 import io.gossip.internal.monitor.JoinMonitor;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.Finding;
-import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.seeds.FixedSeeds;
 import io.gossip.internal.seeds.KnownSeeds;
-import io.gossip.internal.seeds.SeedLookups;
-import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.Scheduler;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Gets a run into its cluster. The engine asks the seeds and retries. This class supplies
- * their addresses, decides how long the application waits, and handles
- * {@linkplain #onJoinTimeout the join timeout}. It listens for the whole run, because a
- * node that works alone may find its cluster at any time. Only the node thread calls the
- * methods, unless noted.
+ * Decides how long a run waits for its cluster. The engine asks the seeds that
+ * {@link SeedSearch} finds, and {@link Admission} judges their answers. This class
+ * listens for the whole run, because a node that works alone may find its cluster at any
+ * time. Only the node thread calls the methods, unless noted.
  */
 final class Startup implements RunListener {
 
@@ -47,8 +40,12 @@ final class Startup implements RunListener {
 	 */
 	private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-	/** The {@link #unheard} seeds have the attempt timeout divided by this. */
+	/** A provisional node waits for the attempt timeout divided by this. */
 	private static final int UNHEARD_TIMEOUT_DIVISOR = 10;
+
+	final SeedSearch search;
+
+	final Admission admission = new Admission();
 
 	private final GossipConfig config;
 
@@ -62,79 +59,36 @@ final class Startup implements RunListener {
 
 	private final JoinMonitor monitor;
 
-	private final MetadataPublisher metadata;
-
 	private final Consumer<NodeEvent> events;
 
 	private final BooleanSupplier admitsNobody;
 
-	private final boolean hasFixedSeeds;
-
-	/** Null if the node has no seeds. */
-	private final @Nullable SeedLookups lookups;
-
-	/** Completes with the join, or fails with the reason why there will be none. */
-	private final CompletableFuture<Void> joined;
+	/** Completes with the first verdict, or fails with the reason why there is none. */
+	private final CompletableFuture<Admission> decided;
 
 	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
 
-	/**
-	 * The seeds that may still refuse a node which has joined only starting members. The
-	 * engine pings them right after the join.
-	 */
-	private final Set<Address> unheard = new HashSet<>();
-
-	private volatile Search search = Search.FIRST_LOOKUP;
-
 	private volatile Problem problem = Problem.NONE;
-
-	private KnownSeeds seeds = KnownSeeds.NONE;
-
-	/** Why a seed has not trusted this node during the current attempt. */
-	private @Nullable String mismatch;
-
-	/**
-	 * The latest {@link #mismatch} of any attempt, until a member has let the node in.
-	 */
-	private @Nullable String refusal;
 
 	Startup(NodeComponents node, Transport.Endpoint endpoint, EngineDriver driver, PublishedState state, NodeLog log,
 			JoinMonitor monitor, MetadataPublisher metadata, Consumer<NodeEvent> events,
-			CompletableFuture<Void> joined) {
+			CompletableFuture<Admission> decided) {
 		this.config = node.config();
 		this.scheduler = node.scheduler();
 		this.driver = driver;
 		this.state = state;
 		this.log = log;
 		this.monitor = monitor;
-		this.metadata = metadata;
 		this.events = events;
-		this.lookups = (node.seeds() != null) ? lookupsOf(node.seeds(), endpoint) : null;
-		this.joined = joined;
-		this.hasFixedSeeds = node.seeds() instanceof FixedSeeds;
+		this.search = new SeedSearch(node, endpoint, driver, metadata, this::onLookup,
+				() -> driver.input(this::reviewAttempt));
+		this.decided = decided;
 		this.admitsNobody = () -> this.config.sslContext().isPresent()
 				&& Objects.requireNonNull(node.refused().get()).isAll();
 	}
 
-	private SeedLookups lookupsOf(SeedProvider provider, Transport.Endpoint endpoint) {
-		return new SeedLookups(this.scheduler,
-				(executor, onAnswer) -> SeedResolver.ofHost(provider, endpoint::addresses, executor, onAnswer),
-				(found) -> {
-					if (!found.routes().isEmpty()) {
-						endpoint.routeTo(found.routes());
-					}
-					this.scheduler.execute(() -> onLookup(found));
-				});
-	}
-
 	void begin() {
-		if (this.lookups == null) {
-			join(FoundSeeds.none());
-		}
-		else {
-			this.lookups.search();
-			this.scheduler.schedule(SeedLookups.TIMEOUT_NANOS, this::stopWaitingForNames);
-		}
+		this.search.begin();
 		beginTimeout();
 	}
 
@@ -147,40 +101,9 @@ final class Startup implements RunListener {
 		this.scheduler.schedule(timeoutNanos, () -> onJoinTimeout(isPostponed));
 	}
 
-	void lookUpSeeds() {
-		if (this.lookups != null) {
-			this.lookups.search();
-		}
-	}
-
-	private void onLookup(SeedResolver.Seeds found) {
-		if (this.driver.isOpen() && this.search != Search.ENDED) {
-			this.seeds = this.seeds.withLookup(found);
-			this.monitor.onLookup(this.seeds);
-			reviewIsolation();
-			join(new FoundSeeds(found.addresses(), found.bySeed(), found.mayBeFirst(), !found.problems().isEmpty()));
-			this.driver.input(this::reviewAttempt);
-		}
-	}
-
-	private void stopWaitingForNames() {
-		if (this.search == Search.FIRST_LOOKUP) {
-			// The provider blocks, but members may already be trying to reach this node.
-			join(FoundSeeds.unresolved());
-		}
-		if (this.search == Search.AWAITING_NAMES) {
-			this.search = Search.IN_BACKGROUND;
-			this.driver.input(this::reviewAttempt);
-		}
-	}
-
-	private void join(FoundSeeds found) {
-		this.driver.input((engine, nowNanos) -> engine.onSeeds(nowNanos, found));
-		if (this.search == Search.FIRST_LOOKUP) {
-			this.search = Search.AWAITING_NAMES;
-			this.driver.replayEarlyFrames();
-			this.metadata.publish();
-		}
+	private void onLookup(KnownSeeds seeds) {
+		this.monitor.onLookup(seeds);
+		reviewIsolation();
 	}
 
 	/**
@@ -206,8 +129,8 @@ final class Startup implements RunListener {
 
 	/** After a failed attempt, lets the application start and applies the timeout. */
 	private void reviewAttempt(GossipEngine engine, long nowNanos) {
-		boolean mayStillSucceed = engine.hasSnapshot() || !engine.hasTriedAllSeeds() || this.seeds.isNoneLeft()
-				|| (this.search == Search.AWAITING_NAMES && this.seeds.awaitsDns());
+		boolean mayStillSucceed = engine.hasSnapshot() || !engine.hasTriedAllSeeds() || this.search.seeds().isNoneLeft()
+				|| this.search.awaitsNames();
 		if (isJoinRequired() || engine.phase() != NodePhase.JOINING || mayStillSucceed) {
 			return;
 		}
@@ -233,23 +156,17 @@ final class Startup implements RunListener {
 	public void onFinding(Finding finding) {
 		switch (finding) {
 			case Finding.JoinFailed _ -> onAttemptFailed();
-			case Finding.OwnAddress own when this.seeds.contains(own.address()) -> {
-				this.seeds = this.seeds.withOwn(own.address());
-				this.monitor.onOwnSeed(this.seeds);
+			case Finding.OwnAddress own when this.search.seeds().contains(own.address()) -> {
+				this.search.onOwnSeed(own.address());
+				this.monitor.onOwnSeed(this.search.seeds());
 				reviewIsolation();
 			}
 			case Finding.Rejected rejected when isMismatch(rejected) -> {
-				this.mismatch = rejected.problem();
-				this.refusal = this.mismatch;
-				if (!this.unheard.isEmpty()) {
-					this.joined.obtrudeException(new GossipException.NotTrusted(rejected.problem()));
-					endAttempt();
-				}
+				this.admission.onRefusal(rejected.problem());
+				announceVerdict();
 			}
-			case Finding.Refuted _ -> {
-				// A firewall or a route may have changed since the check at the join.
-				this.driver.input(GossipEngine::checkAddress);
-			}
+			// A firewall or a route may have changed since the check at the join.
+			case Finding.Refuted _ -> this.driver.input(GossipEngine::checkAddress);
 			default -> {
 			}
 		}
@@ -261,8 +178,8 @@ final class Startup implements RunListener {
 	 * reused.
 	 */
 	private boolean isMismatch(Finding.Rejected rejected) {
-		boolean isSeed = this.seeds.contains(rejected.peer())
-				|| (this.hasFixedSeeds && this.state.phase() == NodePhase.JOINING && this.state.view().size() <= 1);
+		boolean isSeed = this.search.seeds().contains(rejected.peer()) || (this.search.hasFixedSeeds()
+				&& this.state.phase() == NodePhase.JOINING && this.state.view().size() <= 1);
 		return rejected.contact() == Finding.Rejected.Contact.ASKED && isSeed
 				&& (rejected.reason() == DropReason.UNKNOWN_KEY || rejected.reason() == DropReason.NOT_TRUSTED);
 	}
@@ -273,12 +190,8 @@ final class Startup implements RunListener {
 			missSnapshot();
 		}
 		reviewIsolation();
-		if (this.mismatch != null) {
-			this.joined.completeExceptionally(new GossipException.NotTrusted(this.mismatch));
-			this.mismatch = null;
-			if (isJoinRequired()) {
-				this.attempted.complete(null);
-			}
+		if (this.admission.state() == Admission.State.UNDECIDED) {
+			onAdmissionTimeout();
 		}
 		this.driver.input(this::reviewAttempt);
 	}
@@ -317,7 +230,7 @@ final class Startup implements RunListener {
 
 	/** A node that is its own only seed is simply the first. */
 	private void becomeIsolated() {
-		this.problem = this.seeds.hasOthers() ? Problem.NOT_JOINED : Problem.NONE;
+		this.problem = this.search.seeds().hasOthers() ? Problem.NOT_JOINED : Problem.NONE;
 		if (isIsolated()) {
 			this.monitor.onIsolated();
 			this.events.accept(new NodeEvent.Isolated());
@@ -325,7 +238,7 @@ final class Startup implements RunListener {
 	}
 
 	private void reviewIsolation() {
-		if (!this.seeds.hasOthers()) {
+		if (!this.search.seeds().hasOthers()) {
 			endIsolation();
 		}
 		else if (isIsolated()) {
@@ -337,32 +250,8 @@ final class Startup implements RunListener {
 		if (isIsolated()) {
 			this.problem = Problem.NONE;
 			this.monitor.onReconnected();
-			reviewRejection();
 			this.events.accept(new NodeEvent.Reconnected());
 		}
-	}
-
-	/**
-	 * A seed that has not trusted this node fails the wait for the join, but only until
-	 * the node is a member that misses no seed.
-	 */
-	private void reviewRejection() {
-		if (this.state.phase() == NodePhase.JOINED && !isIsolated() && (this.refusal == null || isAdmitted())) {
-			this.refusal = null;
-			this.joined.obtrudeValue(null);
-		}
-	}
-
-	/**
-	 * A member that is still starting proves nothing, because it may have been refused
-	 * too.
-	 */
-	private boolean isAdmitted() {
-		return this.state.view()
-			.members()
-			.stream()
-			.anyMatch((member) -> !member.id().equals(this.state.self().id())
-					&& !"starting".equals(member.metadata().get(ServiceMetadata.NOT_READY)));
 	}
 
 	@Override
@@ -372,30 +261,42 @@ final class Startup implements RunListener {
 			this.driver.input(GossipEngine::catchUp);
 			this.driver.input(GossipEngine::checkAddress);
 		}
-		if (view.size() > 1 && (previous.size() <= 1 || this.joined.isCompletedExceptionally())) {
-			reviewRejection();
+		if (this.state.phase() == NodePhase.JOINED) {
+			judgeView();
 		}
-		if (!this.unheard.isEmpty()) {
-			reviewUnheard();
+	}
+
+	/** The engine pings the seeds right after the join. Later, nobody waits for them. */
+	private void judgeView() {
+		if (this.admission.state() != Admission.State.ADMITTED) {
+			Member self = this.state.self();
+			this.admission.onView(
+					this.state.view().members().stream().filter((member) -> !member.id().equals(self.id())).toList(),
+					this.attempted.isDone() ? List.of() : this.search.seeds().others());
+			announceVerdict();
 		}
 	}
 
 	void onConnectionRefused(Address by) {
-		if (this.unheard.remove(by)) {
-			reviewUnheard();
-		}
+		this.admission.onConnectionRefused(by);
+		announceVerdict();
 	}
 
-	private void reviewUnheard() {
-		this.state.view().members().forEach((member) -> this.unheard.remove(member.address()));
-		if (this.unheard.isEmpty() || isAdmitted()) {
-			endAttempt();
-		}
+	private void onAdmissionTimeout() {
+		this.admission.onTimeout();
+		announceVerdict();
 	}
 
-	private void endAttempt() {
-		this.unheard.clear();
-		this.attempted.complete(null);
+	/** A refusal before the join leaves the attempt open for the other seeds. */
+	private void announceVerdict() {
+		Admission.State verdict = this.admission.state();
+		if (verdict != Admission.State.UNDECIDED) {
+			this.decided.complete(this.admission);
+			if (verdict != Admission.State.PROVISIONAL
+					&& (this.state.phase() == NodePhase.JOINED || isJoinRequired())) {
+				this.attempted.complete(null);
+			}
+		}
 	}
 
 	@Override
@@ -421,40 +322,18 @@ final class Startup implements RunListener {
 			endIsolation();
 			this.driver.input(GossipEngine::checkAddress);
 		}
-		// A node founds a cluster even if an optional seed has refused it.
-		if (this.refusal != null && !isAdmitted()) {
-			this.joined.completeExceptionally(new GossipException.NotTrusted(this.refusal));
-		}
-		else {
-			this.joined.complete(null);
-			reviewRejection();
-			awaitUnheardSeeds();
-		}
-		reviewUnheard();
-	}
-
-	/** New instances with the same wrong key may meet before they ask an old one. */
-	private void awaitUnheardSeeds() {
-		if (this.state.view().size() > 1 && !isAdmitted() && !this.attempted.isDone()) {
-			this.unheard.addAll(this.seeds.others());
+		judgeView();
+		if (this.admission.state() == Admission.State.PROVISIONAL) {
 			this.scheduler.schedule(
 					this.config.get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT).toNanos() / UNHEARD_TIMEOUT_DIVISOR,
-					this::endAttempt);
+					this::onAdmissionTimeout);
 		}
 	}
 
 	/** Fails all waits for a join that will not happen. Any thread may call this. */
 	void fail(GossipException reason) {
-		this.joined.completeExceptionally(reason);
+		this.decided.completeExceptionally(reason);
 		this.attempted.complete(null);
-	}
-
-	/** Stops looking for seeds. Any thread may call this method. */
-	void endSearch() {
-		this.search = Search.ENDED;
-		if (this.lookups != null) {
-			this.lookups.end();
-		}
 	}
 
 	private boolean isJoinRequired() {
@@ -477,23 +356,6 @@ final class Startup implements RunListener {
 
 	boolean lacksSnapshot() {
 		return this.problem == Problem.NO_SNAPSHOT;
-	}
-
-	/** The stages of the search for seeds, in order. */
-	private enum Search {
-
-		/** The engine has not started, because it has no addresses yet. */
-		FIRST_LOOKUP,
-
-		/** The engine has started, and a slow name still prolongs its first attempt. */
-		AWAITING_NAMES,
-
-		/** The lookups go on, but nobody waits for them. */
-		IN_BACKGROUND,
-
-		/** The node has left or stopped. */
-		ENDED
-
 	}
 
 	/** What keeps the node from being an ordinary member. */
