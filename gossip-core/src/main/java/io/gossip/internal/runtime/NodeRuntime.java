@@ -265,7 +265,7 @@ public final class NodeRuntime {
 	void awaitValues() {
 		NodeRun current = this.run;
 		if (current != null && !this.scheduler.isNodeThread()) {
-			this.scheduler.awaitQuietly(current.savedValues.expect(), this.config.get(Settings.JOIN_TIMEOUT)
+			this.scheduler.awaitQuietly(current.arrival.expect(), this.config.get(Settings.JOIN_TIMEOUT)
 				.minusNanos(this.scheduler.nanoTime() - current.startedNanos));
 			this.components.values().awaitDerivations();
 		}

@@ -17,14 +17,14 @@ import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
-import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
+import io.gossip.internal.state.ValueArrival;
 import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
 
 /** Gives ownership, the monitors and the saved values what they need from one run. */
 record RunAdapter(NodeComponents node, NodeRun run,
-		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode, SavedValues.Node {
+		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode, ValueArrival.Node {
 
 	@Override
 	public NodePhase phase() {
@@ -82,12 +82,12 @@ record RunAdapter(NodeComponents node, NodeRun run,
 
 	@Override
 	public CompletableFuture<Void> expectValues() {
-		return this.run.savedValues.expect();
+		return this.run.arrival.expect();
 	}
 
 	@Override
 	public CompletableFuture<Void> whenValuesKnown() {
-		return this.run.savedValues.whenKnown();
+		return this.run.arrival.whenKnown();
 	}
 
 	@Override

@@ -132,6 +132,7 @@ public final class RuntimeServices implements NodeServices {
 	public void requireValueTable() {
 		NodeRun run = this.runtime.activeRun();
 		if (run != null) {
+			var _ = run.arrival.expect();
 			this.node.scheduler().execute(run.savedValues::requireTable);
 		}
 	}

@@ -19,6 +19,7 @@ import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.state.SavedValues;
 import io.gossip.internal.state.StateKeeper;
+import io.gossip.internal.state.ValueArrival;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -233,6 +234,7 @@ final class Shutdown implements RunListener {
 			if (this.resources.keeper != null) {
 				this.resources.keeper.close();
 			}
+			this.resources.arrival.close();
 			this.resources.values.close();
 			this.released = this.resources.endpoint.close();
 		}
@@ -269,7 +271,7 @@ final class Shutdown implements RunListener {
 	 * What a halt closes. There is a keeper only for a named node with a state directory.
 	 */
 	record Resources(Transport.Endpoint endpoint, ViewExchange exchange, @Nullable StateKeeper keeper,
-			SavedValues values) {
+			SavedValues values, ValueArrival arrival) {
 
 	}
 

@@ -4,17 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
-import io.gossip.NodeId;
-import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
@@ -29,8 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the cluster values of one run last. It has a {@link ValueSaver} for each store,
- * and decides when they save, what counts as saved and what is worth a warning. Only the
+ * Saves the cluster values of one run, with a {@link ValueSaver} for each store. Only the
  * node thread calls the methods, unless noted.
  */
 public final class SavedValues {
@@ -76,19 +73,13 @@ public final class SavedValues {
 
 	private final @Nullable ValueSaver database;
 
-	private final StandIn standIn;
-
-	private final CompletableFuture<Void> known = new CompletableFuture<>();
+	/** Whether the application needs the values, so that an unread table matters. */
+	private final BooleanSupplier isAwaited;
 
 	private volatile CompletableFuture<?> closed = CompletableFuture.completedFuture(null);
 
 	/** The values of the engine, or null until the run is open. */
 	private @Nullable Values values;
-
-	private volatile boolean isAwaited;
-
-	/** See {@link ServiceMetadata#VALUES}. */
-	private volatile boolean isTableUnread;
 
 	/** Whether the last save has more to do than to compare. */
 	private volatile boolean isLastSaveNeeded;
@@ -98,7 +89,7 @@ public final class SavedValues {
 	private boolean hasWritten;
 
 	public SavedValues(ValueSites sites, GossipConfig config, Node node, Scheduler scheduler, Warnings warnings,
-			Counters counters) {
+			Counters counters, BooleanSupplier isAwaited) {
 		this.node = node;
 		this.scheduler = scheduler;
 		this.warnings = warnings;
@@ -109,23 +100,26 @@ public final class SavedValues {
 			.forEach((kind, store) -> this.savers
 				.add(new ValueSaver(kind, new ValueExchange(store, scheduler, warnings), policy)));
 		this.database = this.savers.stream().filter((saver) -> saver.kind == StoreKind.DATABASE).findAny().orElse(null);
-		this.standIn = new StandIn(node, scheduler, this::review);
+		this.isAwaited = isAwaited;
 	}
 
-	/** Reads the stores. It blocks the starting thread. */
-	public void read() {
+	/**
+	 * Reads the stores. It blocks the starting thread.
+	 * @return false if there is a table, which could not be read
+	 */
+	public boolean read() {
+		boolean hasTable = true;
 		for (ValueSaver saver : this.savers) {
-			if (!saver.read() && saver.kind == StoreKind.DATABASE) {
-				this.isTableUnread = true;
-			}
+			hasTable &= saver.read() || saver.kind != StoreKind.DATABASE;
 		}
+		return hasTable;
 	}
 
-	/** Adds what the other members must know to the metadata. Any thread may call it. */
-	public void describe(Map<String, String> metadata) {
-		if (this.isTableUnread) {
-			metadata.put(ServiceMetadata.VALUES, "unread");
-		}
+	/**
+	 * Returns the saver of the table, or null if there is none or the run is not open.
+	 */
+	@Nullable ValueSaver table() {
+		return (this.values != null) ? this.database : null;
 	}
 
 	/** Restores what has been {@link #read}, and from now on saves these values. */
@@ -141,7 +135,7 @@ public final class SavedValues {
 	private void planComparison(ValueSaver table) {
 		this.comparison = this.scheduler.schedule(COMPARISON_INTERVAL.toNanos(), () -> {
 			planComparison(table);
-			if ((this.isAwaited || Objects.requireNonNull(this.values).revision() != 0) && turn() == 0) {
+			if ((this.isAwaited.getAsBoolean() || Objects.requireNonNull(this.values).revision() != 0) && turn() == 0) {
 				table.compare();
 			}
 		});
@@ -160,41 +154,13 @@ public final class SavedValues {
 		for (int i = 0; i < this.savers.size(); i++) {
 			this.savers.get(i).review();
 		}
-		if (this.isTableUnread && this.database != null && (this.database.isRead() || this.standIn.find())) {
-			this.isTableUnread = false;
-			this.node.publishMetadata();
-		}
-		if (!this.known.isDone() && this.node.phase() != NodePhase.JOINING
-				&& (this.node.phase() != NodePhase.JOINED || !awaitsTable())) {
-			this.known.complete(null);
-		}
-	}
-
-	/** A refusal ends the wait, because it would not end by itself. */
-	private boolean awaitsTable() {
-		return this.isTableUnread && Objects.requireNonNull(this.database).refusals() == 0;
 	}
 
 	/** Warns from now on if there is no table, even before a value needs it. */
 	public void requireTable() {
-		this.isAwaited = true;
 		if (this.database != null) {
 			this.database.require();
 		}
-	}
-
-	/**
-	 * Notes that the application needs the values. Any thread may call this method.
-	 * @return completes when the node has the cluster's values, or will never get them
-	 */
-	public CompletableFuture<Void> expect() {
-		this.isAwaited = true;
-		return this.known;
-	}
-
-	/** Completes like {@link #expect()}, but says nothing about the application. */
-	public CompletableFuture<Void> whenKnown() {
-		return this.known;
 	}
 
 	/** Returns whether there is a store for the last runs of jobs. */
@@ -258,7 +224,6 @@ public final class SavedValues {
 
 	/** Begins the last save. */
 	public void close() {
-		this.known.complete(null);
 		if (this.comparison != null) {
 			this.comparison.close();
 		}
@@ -287,8 +252,6 @@ public final class SavedValues {
 	/** What the saved values need from a run. */
 	public interface Node {
 
-		NodePhase phase();
-
 		Member self();
 
 		ClusterView view();
@@ -297,19 +260,6 @@ public final class SavedValues {
 		default Stream<Member> instances() {
 			return view().membersOf(ServiceMetadata.serviceOf(self().metadata())).stream().map(MemberStatus::member);
 		}
-
-		void askForValues(NodeId member);
-
-		/**
-		 * Returns whether a member has answered {@link #askForValues} with all its
-		 * values.
-		 */
-		boolean hasValuesOf(NodeId member);
-
-		/**
-		 * Publishes the metadata again, because {@link SavedValues#describe} has changed.
-		 */
-		void publishMetadata();
 
 		/** Merges saved entries into the values, in a step of the engine. */
 		void restoreValues(List<byte[]> entries);
@@ -353,7 +303,7 @@ public final class SavedValues {
 
 		/** Returns the warning about a problem, or null if nothing is at stake. */
 		private @Nullable String describe(ValueSaver saver, String problem) {
-			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || SavedValues.this.isAwaited)) {
+			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || SavedValues.this.isAwaited.getAsBoolean())) {
 				return "This node cannot read the cluster values from " + saver + ": " + problem
 						+ ". Until it can, it has only those that other members know, and changes are unsaved.";
 			}

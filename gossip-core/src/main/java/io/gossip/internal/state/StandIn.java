@@ -24,7 +24,7 @@ final class StandIn {
 
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-	private final SavedValues.Node node;
+	private final ValueArrival.Node node;
 
 	private final Scheduler scheduler;
 
@@ -40,7 +40,7 @@ final class StandIn {
 
 	private boolean isAsking;
 
-	StandIn(SavedValues.Node node, Scheduler scheduler, Runnable onRetry) {
+	StandIn(ValueArrival.Node node, Scheduler scheduler, Runnable onRetry) {
 		this.node = node;
 		this.scheduler = scheduler;
 		this.onRetry = onRetry;
