@@ -62,18 +62,8 @@ public interface NodeServices {
 	 */
 	<T> T await(Future<T> future, Duration timeout) throws InterruptedException, ExecutionException, TimeoutException;
 
-	/**
-	 * Waits until the node has joined or its first attempt has failed, but no longer than
-	 * the join timeout. The attempt fails at once if no seed can be resolved or all
-	 * refuse the connection, and after {@code advanced.join.attempt-timeout} if they do
-	 * not respond. With {@code join.required}, it waits for the whole timeout if
-	 * necessary.
-	 * @return whether the node has joined, in which case it knows the members and values
-	 * @throws IllegalStateException if the node has never been started
-	 * @throws GossipException if the cluster has rejected the node, or the node has
-	 * stopped
-	 */
-	boolean awaitJoinAttempt();
+	/** Returns the means to follow and steer the start of the node. */
+	NodeStart start();
 
 	/**
 	 * Sends one ping to a member's node, without blocking. Unlike with
@@ -123,26 +113,6 @@ public interface NodeServices {
 	 * @param user who has asked for the change, if that is known
 	 */
 	ClusterJobs.PauseResult setJobPaused(String name, boolean isPaused, @Nullable String user);
-
-	/**
-	 * Waits until the node has the cluster's values, or until the join timeout has passed
-	 * since its start. That needs the join and, unless a running instance of the same
-	 * service has sent them, a read of the database in which they are saved.
-	 */
-	void awaitValues();
-
-	/**
-	 * Says that values can be changed at any time. If the running node saves them in a
-	 * database, it then creates their table at once or, if it cannot, warns.
-	 */
-	void requireValueTable();
-
-	/**
-	 * Sets whether the application's cluster events, changes of values and messages wait
-	 * in their queues. This lets a node join before the application has subscribed, or
-	 * has even created its topics.
-	 */
-	void setEventsHeld(boolean isHeld);
 
 	/**
 	 * Returns whether the application has asked for {@link GossipCluster#ownership()}.
@@ -229,12 +199,6 @@ public interface NodeServices {
 	 * cannot tell yet who is revoked. Without certificates, this method has no effect.
 	 */
 	void refuseAllCertificates();
-
-	/**
-	 * Sets what each call of the node's {@code start()} runs first. If that throws, the
-	 * node does not start.
-	 */
-	void beforeStart(Runnable guard);
 
 	/**
 	 * Logs and counts an exception of an application's listener, as the node does for its

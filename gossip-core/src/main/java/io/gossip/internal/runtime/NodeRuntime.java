@@ -262,15 +262,6 @@ public final class NodeRuntime {
 		return awaitJoined(Duration.ZERO);
 	}
 
-	void awaitValues() {
-		NodeRun current = this.run;
-		if (current != null && !this.scheduler.isNodeThread()) {
-			this.scheduler.awaitQuietly(current.arrival.expect(), this.config.get(Settings.JOIN_TIMEOUT)
-				.minusNanos(this.scheduler.nanoTime() - current.startedNanos));
-			this.components.values().awaitDerivations();
-		}
-	}
-
 	/** See {@link ValueSites#isLocal}. */
 	public boolean savesValuesLocally() {
 		return this.components.valueSites().isLocal(this.config);

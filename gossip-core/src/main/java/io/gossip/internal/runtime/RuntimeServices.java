@@ -26,6 +26,7 @@ import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.internal.support.Warning;
 import io.gossip.spi.NodeServices;
+import io.gossip.spi.NodeStart;
 import org.jspecify.annotations.Nullable;
 
 /** The services of a node, which its runtime provides. */
@@ -80,8 +81,8 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
-	public boolean awaitJoinAttempt() {
-		return this.runtime.awaitJoinAttempt();
+	public NodeStart start() {
+		return new RuntimeStart(this.runtime);
 	}
 
 	@Override
@@ -121,27 +122,6 @@ public final class RuntimeServices implements NodeServices {
 	@Override
 	public ClusterJobs.PauseResult setJobPaused(String name, boolean isPaused, @Nullable String user) {
 		return this.node.ownership().api().setPaused(name, isPaused, user);
-	}
-
-	@Override
-	public void awaitValues() {
-		this.runtime.awaitValues();
-	}
-
-	@Override
-	public void requireValueTable() {
-		NodeRun run = this.runtime.activeRun();
-		if (run != null) {
-			var _ = run.arrival.expect();
-			this.node.scheduler().execute(run.savedValues::requireTable);
-		}
-	}
-
-	@Override
-	public void setEventsHeld(boolean isHeld) {
-		this.node.events().application().setHeld(isHeld);
-		this.node.values().setHeld(isHeld);
-		this.node.topics().setHeld(isHeld);
 	}
 
 	@Override
@@ -204,11 +184,6 @@ public final class RuntimeServices implements NodeServices {
 	@Override
 	public void refuseAllCertificates() {
 		this.node.refused().set(RefusedCertificates.ALL);
-	}
-
-	@Override
-	public void beforeStart(Runnable guard) {
-		this.runtime.beforeStart(guard);
 	}
 
 	@Override

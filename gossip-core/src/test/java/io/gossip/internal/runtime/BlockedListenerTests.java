@@ -46,7 +46,7 @@ class BlockedListenerTests {
 			this.shown.addAll(warningsOf(this.node));
 		};
 		this.hosts.run(Duration.ofSeconds(5));
-		this.node.services().setEventsHeld(true);
+		this.node.services().start().setEventsHeld(true);
 		switch (kind) {
 			case "topic" -> this.node.cluster().topic("news", Codec.string()).subscribe(listener);
 			case "values" -> this.node.cluster().values().subscribe(listener);
@@ -59,7 +59,7 @@ class BlockedListenerTests {
 			this.other.putMetadata("label", "" + i);
 		}
 		this.hosts.run(Duration.ofSeconds(15));
-		this.node.services().setEventsHeld(false);
+		this.node.services().start().setEventsHeld(false);
 		this.hosts.until("all events are delivered", () -> this.logged.size() == events);
 	}
 

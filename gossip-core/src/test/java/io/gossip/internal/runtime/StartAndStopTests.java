@@ -59,19 +59,20 @@ class StartAndStopTests {
 		this.hosts.joined("other", seed).cluster().values().put("flag", "on");
 		this.hosts.run(Duration.ofSeconds(1));
 		GossipNode node = this.hosts.started(named("node"), through(seed));
-		assertThat(node.services().awaitJoinAttempt()).isTrue();
+		assertThat(node.services().start().awaitJoinAttempt()).isTrue();
 		assertThat(node.cluster().view().size()).isEqualTo(3);
 		assertThat(node.cluster().values().get("flag")).contains("on");
 	}
 
 	@Test
 	void theFirstAttemptFindsTheOneSeedAmongManyThatRefuse() {
-		startTheOnlySeed("seed").services().awaitJoinAttempt();
+		startTheOnlySeed("seed").services().start().awaitJoinAttempt();
 		List<String> twelve = Stream.concat(Stream.of(this.seedHost), Stream.generate(this.hosts::host).limit(11))
 			.map((host) -> host.address().toString())
 			.toList();
 		for (int i = 0; i < 10; i++) {
-			assertThat(this.hosts.started(named("node-" + i), () -> twelve).services().awaitJoinAttempt()).isTrue();
+			assertThat(this.hosts.started(named("node-" + i), () -> twelve).services().start().awaitJoinAttempt())
+				.isTrue();
 		}
 	}
 
@@ -85,7 +86,7 @@ class StartAndStopTests {
 		};
 		GossipNode node = this.hosts.started(this.seedHost, named("node").set(Settings.PORT, SEED_PORT),
 				() -> List.of(seed));
-		assertThat(this.hosts.timeOf(() -> assertThat(node.services().awaitJoinAttempt()).isEqualTo(joins)))
+		assertThat(this.hosts.timeOf(() -> assertThat(node.services().start().awaitJoinAttempt()).isEqualTo(joins)))
 			.isLessThan(Duration.ofMillis(10));
 	}
 
@@ -99,7 +100,7 @@ class StartAndStopTests {
 		world.node(0).start();
 		world.node(0).pause();
 		world.node(1).gossipNode().start();
-		assertThat(world.node(1).gossipNode().services().awaitJoinAttempt()).isFalse();
+		assertThat(world.node(1).gossipNode().services().start().awaitJoinAttempt()).isFalse();
 		assertThat(world.now()).hasMillis(waitMillis);
 	}
 

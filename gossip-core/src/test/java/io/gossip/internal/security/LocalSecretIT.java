@@ -129,7 +129,7 @@ class LocalSecretIT {
 	@Test
 	void twoProjectsOfOneUserAreToldThatTheirClustersDiffer() {
 		GossipNode other = start(TestNodes.patient("mail", "b"), joined(named("a")));
-		assertThat(other.services().awaitJoinAttempt()).isFalse();
+		assertThat(other.services().start().awaitJoinAttempt()).isFalse();
 		eventually("the diagnosis", () -> relevantWarningsOf(other).toString().contains("belongs to another cluster"));
 	}
 

@@ -80,7 +80,7 @@ class PacedPublishTests {
 	}
 
 	private void hang(int node, boolean isHung) {
-		this.world.node(node).gossipNode().services().setEventsHeld(isHung);
+		this.world.node(node).gossipNode().services().start().setEventsHeld(isHung);
 	}
 
 	/**

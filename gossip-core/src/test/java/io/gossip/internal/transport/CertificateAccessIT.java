@@ -314,7 +314,7 @@ class CertificateAccessIT {
 		Instant end = Instant.now().plusSeconds(4);
 		eventually("the certificate expires", () -> Instant.now().isAfter(end));
 		GossipNode renewed = start("renewed", seed);
-		assertThat(renewed.services().awaitJoinAttempt()).isFalse();
+		assertThat(renewed.services().start().awaitJoinAttempt()).isFalse();
 		eventually("the diagnosis",
 				() -> TestNodes.relevantWarningsOf(renewed).toString().contains("expired certificate"));
 		assertThat(renewed.awaitJoined(Duration.ZERO)).isFalse();

@@ -307,7 +307,7 @@ public final class GossipAutoConfiguration {
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 			GossipNode node = builder.build();
 			// A bean may inject the node, and start it by itself.
-			node.services().beforeStart(() -> NodeStarter.startGuards(context));
+			node.services().start().beforeStart(() -> NodeStarter.startGuards(context));
 			return node;
 		}
 

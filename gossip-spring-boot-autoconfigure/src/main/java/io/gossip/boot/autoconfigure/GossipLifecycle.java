@@ -107,6 +107,16 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		if (this.isRunning) {
 			return;
 		}
+		try {
+			startAndCheck();
+		}
+		finally {
+			this.starter.endStart();
+		}
+		this.isRunning = true;
+	}
+
+	private void startAndCheck() {
 		this.check.checkSeeds();
 		this.check.checkReachable();
 		startNode(this.isDrained && !this.starter.isStartedEarly(), () -> {
@@ -121,7 +131,6 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 			this.node.halt();
 			throw conflict;
 		}
-		this.isRunning = true;
 	}
 
 	private void startNode(boolean mustRestart, Runnable beforeStart) {

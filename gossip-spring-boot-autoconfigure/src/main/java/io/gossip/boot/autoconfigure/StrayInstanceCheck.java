@@ -1,6 +1,5 @@
 package io.gossip.boot.autoconfigure;
 
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.GossipException;
@@ -32,8 +31,6 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	private final Environment environment;
 
 	private final AtomicBoolean hasBeenReady = new AtomicBoolean();
-
-	private volatile boolean isRefusalTolerated;
 
 	StrayInstanceCheck(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
 		this.node = node;
@@ -112,8 +109,7 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	 * may belong to a colleague or an unrelated project on this host.
 	 */
 	void onRefused(GossipException.NotTrusted refusal) {
-		this.isRefusalTolerated = this.node.config().isProtectedMode() && !needsItsCluster();
-		if (!this.isRefusalTolerated) {
+		if (!this.node.config().isProtectedMode() || needsItsCluster()) {
 			this.node.halt();
 			throw refusal;
 		}
@@ -138,13 +134,9 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 		}
 		checkIntact();
 		checkReachable();
-		if (this.isRefusalTolerated && needsItsCluster()) {
-			try {
-				this.node.awaitJoined(Duration.ZERO);
-			}
-			catch (GossipException.NotTrusted refusal) {
-				onRefused(refusal);
-			}
+		GossipException.NotTrusted tolerated = this.node.services().start().refusal();
+		if (tolerated != null && this.node.config().isProtectedMode()) {
+			onRefused(tolerated);
 		}
 	}
 
