@@ -17,7 +17,7 @@ final class DirectPuts {
 	/** The loader after a direct asynchronous miss, whose value any thread may put. */
 	private static final Object ANY_THREAD = new Object();
 
-	private final SharedCache shared;
+	private final CacheWrites writes;
 
 	private final LocalEntries entries;
 
@@ -25,11 +25,11 @@ final class DirectPuts {
 
 	private final Fills fills;
 
-	DirectPuts(SharedCache shared) {
-		this.shared = shared;
-		this.entries = shared.entries;
-		this.loads = shared.entries.loads;
-		this.fills = shared.channel.fills;
+	DirectPuts(CacheWrites writes, LocalEntries entries, Fills fills) {
+		this.writes = writes;
+		this.entries = entries;
+		this.loads = entries.loads;
+		this.fills = fills;
 	}
 
 	/** Begins the load that the next put of this thread ends. */
@@ -54,7 +54,7 @@ final class DirectPuts {
 		// A load whose put waits for the commit is still listed.
 		boolean isFirstPut = load != null && !load.hasReturned();
 		if (load != null) {
-			this.shared.onReturn(load);
+			this.writes.onReturn(load);
 		}
 		Loads.Load own = ownPartOf(load);
 		boolean answersMiss = (hasMissed || !isWriting) && this.fills.answerMiss(key);
@@ -69,7 +69,7 @@ final class DirectPuts {
 		}
 		fill(own, key, value);
 		if (isWriting) {
-			AfterCompletion.defer(SharedCache.NOTHING, () -> this.entries.invalidate(this.shared.target(), key));
+			AfterCompletion.defer(CacheWrites.NOTHING, () -> this.entries.invalidate(this.writes.target(), key));
 		}
 	}
 
@@ -78,26 +78,26 @@ final class DirectPuts {
 		Loads.Load own = ownPartOf(load);
 		this.fills.answerMiss(key);
 		endIfAnswered(load, key);
-		return this.shared.putIfAbsent(own, key, value);
+		return this.writes.putIfAbsent(own, key, value);
 	}
 
 	private void fill(Loads.@Nullable Load missed, Object key, @Nullable Object value) {
 		this.loads.recordPut(key, missed);
 		// A put that waits for the commit can outlast the load that has made it.
-		Loads.Load load = (missed == null && this.shared.isTransactionAware() && Fills.isInsideLoad())
+		Loads.Load load = (missed == null && this.writes.isTransactionAware() && Fills.isInsideLoad())
 				? this.loads.begin(new Object(), key) : missed;
-		this.shared.whenStorable(() -> {
+		this.writes.whenStorable(() -> {
 			this.entries.synchronizedLoads.makeObsoleteOnOtherThreads(key);
 			if (load != null) {
 				// This put may be a change even if it follows a miss, so it must
 				// not leave an older value behind if it is dropped.
 				load.markStored();
-				this.entries.store(this.shared.target(), load, key, value);
+				this.entries.store(this.writes.target(), load, key, value);
 			}
 			else {
-				this.entries.put(this.shared.target(), key, value);
+				this.entries.put(this.writes.target(), key, value);
 			}
-		}, SharedCache.NOTHING);
+		}, CacheWrites.NOTHING);
 	}
 
 	/** The value stays here unless it is rolled back, or the key is changed meanwhile. */
@@ -106,27 +106,27 @@ final class DirectPuts {
 		if (missed != null && missed.isObsolete()) {
 			// This may be the result of an overtaken or very slow load.
 			this.loads.end(missed);
-			this.shared.evict(key);
+			this.writes.invalidate(key, /* isImmediate= */ false, AfterCompletion::defer);
 			return;
 		}
-		this.entries.end(this.shared.target(), missed, key);
+		this.entries.end(this.writes.target(), missed, key);
 		if (!AfterCompletion.isActive()) {
-			this.shared.replace(key, value, version, (action) -> false);
+			this.writes.replace(key, value, version, (action) -> false);
 			return;
 		}
-		BooleanSupplier isContested = this.shared.isTransactionAware()
+		BooleanSupplier isContested = this.writes.isTransactionAware()
 				? () -> this.loads.isInvalidatedSince(version, key)
-				: this.entries.replace(this.shared.target(), key, value, version);
+				: this.entries.replace(this.writes.target(), key, value, version);
 		AfterCompletion.defer(() -> {
 			long atCommit = this.loads.version();
 			if (isContested.getAsBoolean()) {
-				this.shared.invalidateEverywhere(key);
+				this.writes.invalidateEverywhere(key);
 			}
 			else {
 				// A reader may have loaded the old value, if the new one has expired.
-				this.shared.replace(key, value, atCommit, (action) -> false);
+				this.writes.replace(key, value, atCommit, (action) -> false);
 			}
-		}, () -> this.shared.invalidateEverywhere(key));
+		}, () -> this.writes.invalidateEverywhere(key));
 	}
 
 	private Loads.@Nullable Load findLoad(Object key) {

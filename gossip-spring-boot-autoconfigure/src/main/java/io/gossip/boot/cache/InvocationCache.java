@@ -73,45 +73,46 @@ final class InvocationCache implements Cache {
 	public void put(Object key, @Nullable Object value) {
 		this.shared.channel.use(key);
 		if (this.isChange) {
-			this.shared.whenStorable(() -> this.shared.replace(key, value, this.initialVersion, this.completion),
-					() -> this.shared.invalidateEverywhere(key));
+			this.shared.writes.whenStorable(
+					() -> this.shared.writes.replace(key, value, this.initialVersion, this.completion),
+					() -> this.shared.writes.invalidateEverywhere(key));
 			return;
 		}
 		Loads.Load load = this.loads.find(this, key);
 		if (load != null) {
-			this.shared.onReturn(load);
-			if (this.shared.isTransactionAware()) {
+			this.shared.writes.onReturn(load);
+			if (this.shared.writes.isTransactionAware()) {
 				// A synchronized load around this one ends before the commit.
 				this.loads.recordPut(key, load);
 			}
-			this.shared.whenStorable(() -> this.shared.entries.store(this.shared.target(), load, key, value),
-					SharedCache.NOTHING);
+			this.shared.writes.whenStorable(() -> this.shared.entries.store(this.shared.target(), load, key, value),
+					CacheWrites.NOTHING);
 		}
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-		return this.shared.putIfAbsent(this.loads.find(this, key), key, value);
+		return this.shared.writes.putIfAbsent(this.loads.find(this, key), key, value);
 	}
 
 	@Override
 	public void evict(Object key) {
-		this.shared.invalidate(key, /* isImmediate= */ false, this.completion);
+		this.shared.writes.invalidate(key, /* isImmediate= */ false, this.completion);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return this.shared.invalidate(key, /* isImmediate= */ true, this.completion);
+		return this.shared.writes.invalidate(key, /* isImmediate= */ true, this.completion);
 	}
 
 	@Override
 	public void clear() {
-		this.shared.invalidate(null, /* isImmediate= */ false, this.completion);
+		this.shared.writes.invalidate(null, /* isImmediate= */ false, this.completion);
 	}
 
 	@Override
 	public boolean invalidate() {
-		return this.shared.invalidate(null, /* isImmediate= */ true, this.completion);
+		return this.shared.writes.invalidate(null, /* isImmediate= */ true, this.completion);
 	}
 
 }

@@ -115,9 +115,9 @@ class NarrowRacesIT {
 	/** Runs an action once within its next put or eviction. */
 	private static final class InterruptedCache extends ConcurrentMapCache {
 
-		private final AtomicReference<Runnable> beforePut = new AtomicReference<>(SharedCache.NOTHING);
+		private final AtomicReference<Runnable> beforePut = new AtomicReference<>(CacheWrites.NOTHING);
 
-		private final AtomicReference<Runnable> afterEviction = new AtomicReference<>(SharedCache.NOTHING);
+		private final AtomicReference<Runnable> afterEviction = new AtomicReference<>(CacheWrites.NOTHING);
 
 		InterruptedCache() {
 			super("prices");
@@ -125,14 +125,14 @@ class NarrowRacesIT {
 
 		@Override
 		public void put(Object key, Object value) {
-			this.beforePut.getAndSet(SharedCache.NOTHING).run();
+			this.beforePut.getAndSet(CacheWrites.NOTHING).run();
 			super.put(key, value);
 		}
 
 		@Override
 		public void evict(Object key) {
 			super.evict(key);
-			this.afterEviction.getAndSet(SharedCache.NOTHING).run();
+			this.afterEviction.getAndSet(CacheWrites.NOTHING).run();
 		}
 
 	}
