@@ -50,6 +50,7 @@ public final class Formats {
 		return failure + Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
 			.limit(100)
 			.reduce((outer, inner) -> inner)
+			.filter((root) -> !root.toString().equals(failure.toString()))
 			.map((root) -> ", caused by " + root)
 			.orElse("");
 	}

@@ -82,6 +82,11 @@ public final class JdbcTable {
 		}));
 	}
 
+	/** Returns whether {@link #use} has failed to connect, rather than in a statement. */
+	public static boolean isUnconnected(SQLException failure) {
+		return failure instanceof NoConnection;
+	}
+
 	/** Returns whether a statement has failed because its table does not exist. */
 	public static boolean isMissing(SQLException failure) {
 		return MISSING.contains(String.valueOf(failure.getSQLState()));
@@ -155,7 +160,7 @@ public final class JdbcTable {
 	 */
 	@SuppressWarnings("try") // the block only closes what prepare() returns
 	public <T> T use(boolean mayCreate, Work<T> work) throws SQLException {
-		try (Connection connection = this.dataSource.getConnection(); Restored _ = prepare(connection)) {
+		try (Connection connection = connect(); Restored _ = prepare(connection)) {
 			try {
 				return work.apply(connection);
 			}
@@ -175,6 +180,32 @@ public final class JdbcTable {
 			throw new SQLTimeoutException("A statement was cancelled, because it may take only " + QUERY_TIMEOUT_SECONDS
 					+ " s. Check whether another session holds a lock on the table", ex.getSQLState(), ex);
 		}
+	}
+
+	private Connection connect() throws SQLException {
+		try {
+			return this.dataSource.getConnection();
+		}
+		catch (SQLException ex) {
+			throw new NoConnection(ex);
+		}
+	}
+
+	/** The database has given no connection, so that no statement has reached it. */
+	private static final class NoConnection extends SQLException {
+
+		private static final long serialVersionUID = 1L;
+
+		private NoConnection(SQLException cause) {
+			super(cause.getMessage(), cause.getSQLState(), cause.getErrorCode(), cause);
+		}
+
+		/** Messages name the exception of the driver or the pool. */
+		@Override
+		public String toString() {
+			return String.valueOf(getCause());
+		}
+
 	}
 
 	/** Undoes the changes of {@link #prepare}, because the connection may be pooled. */

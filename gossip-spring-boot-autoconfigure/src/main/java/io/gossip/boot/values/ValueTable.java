@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
@@ -48,9 +47,8 @@ final class ValueTable implements ValueStore {
 	/** A missing table counts as empty, because only applications with values need it. */
 	@Override
 	public Saved read() throws IOException {
-		AtomicBoolean isConnected = new AtomicBoolean();
 		try {
-			Map<String, Row> rows = use(/* mayCreate= */ false, isConnected, this::rows);
+			Map<String, Row> rows = this.table.use(/* mayCreate= */ false, this::rows);
 			return new Saved(entriesOf(rows),
 					Instant.ofEpochSecond(rows.values().stream().mapToLong(Row::saved).max().orElse(0)));
 		}
@@ -58,16 +56,15 @@ final class ValueTable implements ValueStore {
 			if (JdbcTable.isMissing(ex)) {
 				return Saved.NONE;
 			}
-			throw describe(ex, isConnected.get());
+			throw describe(ex);
 		}
 	}
 
 	@Override
 	public void update(Function<List<byte[]>, Merged> merge) throws IOException {
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-			AtomicBoolean isConnected = new AtomicBoolean();
 			try {
-				if (use(this.initializeSchema, isConnected, (connection) -> tryUpdate(connection, merge))) {
+				if (this.table.use(this.initializeSchema, (connection) -> tryUpdate(connection, merge))) {
 					return;
 				}
 			}
@@ -77,31 +74,24 @@ final class ValueTable implements ValueStore {
 					var _ = merge.apply(List.of());
 				}
 				if (!JdbcTable.isConflict(ex)) {
-					throw describe(ex, isConnected.get());
+					throw describe(ex);
 				}
 			}
 		}
 		throw new IOException("other instances keep changing the same rows");
 	}
 
-	private <T> T use(boolean mayCreate, AtomicBoolean isConnected, JdbcTable.Work<T> work) throws SQLException {
-		return this.table.use(mayCreate, (connection) -> {
-			isConnected.set(true);
-			return work.apply(connection);
-		});
-	}
-
 	/**
 	 * A connection that is denied is no refusal, because that is how maintenance begins.
 	 */
-	private static IOException describe(SQLException failure, boolean isConnected) {
+	private static IOException describe(SQLException failure) {
 		if (JdbcTable.isMissing(failure)) {
 			return new Refusal("it does not exist, but flags, pauses and the last runs of jobs need it. Create it with"
 					+ " the script classpath:io/gossip/boot/values/schema.sql or, unless you use Flyway, set"
 					+ " gossip.values.jdbc.initialize-schema=true", failure);
 		}
 		String problem = Formats.withRootCause(failure);
-		return (isConnected && (JdbcTable.isDenied(failure) || JdbcTable.isRefusal(failure)))
+		return (!JdbcTable.isUnconnected(failure) && (JdbcTable.isDenied(failure) || JdbcTable.isRefusal(failure)))
 				? new Refusal(problem, failure) : new IOException(problem, failure);
 	}
 
