@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -170,9 +171,13 @@ public final class JobMemory {
 		return entries;
 	}
 
-	/** Adds the valid entries that an earlier start of this node has saved. */
-	public void restore(List<byte[]> entries) {
-		entries.forEach((entry) -> parse(entry).ifPresent((parsed) -> merge(parsed.getKey(), parsed.getValue())));
+	/**
+	 * Adds the valid entries that an earlier start of this node has saved.
+	 * @param filter decides by the service and the record
+	 */
+	public void restore(List<byte[]> entries, BiPredicate<String, JobRecord> filter) {
+		entries.forEach((entry) -> parse(entry).filter((parsed) -> filter.test(parsed.getKey(), parsed.getValue()))
+			.ifPresent((parsed) -> merge(parsed.getKey(), parsed.getValue())));
 	}
 
 	/** Returns whether {@link #restore} can take an entry that was read from a file. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterValue;
 import io.gossip.internal.jobs.JobDeclarations.Declaration;
@@ -49,6 +50,9 @@ public final class SavedRuns {
 
 	private final Map<String, Slot> slots = new HashMap<>();
 
+	/** The overdue records of this node's own file, until it owns their jobs. */
+	private final Map<String, JobRecord> fromFile = new HashMap<>();
+
 	public SavedRuns(JobOverview overview, JobHost host, Store store, Warnings warnings) {
 		this.overview = overview;
 		this.host = host;
@@ -56,9 +60,28 @@ public final class SavedRuns {
 		this.warnings = warnings;
 	}
 
+	/**
+	 * Takes a record from the file of a named node. An overdue one is held back for the
+	 * check that those of the store get, which only the owner of its job can make.
+	 * @param isOfOwnService false for the backup of another service's record
+	 * @return whether the record may be merged at once
+	 */
+	public boolean admit(JobRecord record, boolean isOfOwnService) {
+		boolean isOverdue = !record.isRequested() && isOverdue(record);
+		if (isOverdue && isOfOwnService) {
+			this.fromFile.put(record.id(), record);
+		}
+		return !isOverdue;
+	}
+
+	private boolean isOverdue(JobRecord saved) {
+		Instant due = saved.dueTime(/* isRunning= */ false);
+		return due != null && due.isBefore(this.overview.scheduler().now().minus(MAX_OVERDUE));
+	}
+
 	/** Merges the saved record of each job that this node owns, and saves the result. */
 	public void review() {
-		if (!this.store.keepsRuns()) {
+		if (!this.store.keepsRuns() && this.fromFile.isEmpty()) {
 			return;
 		}
 		this.slots.keySet().retainAll(this.overview.jobs().names());
@@ -68,13 +91,17 @@ public final class SavedRuns {
 				continue;
 			}
 			Slot slot = slotOf(job);
-			String text = this.store.savedRun(slot.id);
+			String text = this.store.keepsRuns() ? this.store.savedRun(slot.id) : null;
+			Optional<JobRecord> stored = Optional.empty();
 			if (!Objects.equals(text, slot.seen)) {
 				slot.seen = text;
 				slot.written = null;
-				decode(job.name(), text).filter((saved) -> job.isRare())
-					.ifPresent((saved) -> restore(job, known, saved));
+				stored = decode(job.name(), text);
 			}
+			Stream.concat(stored.stream(), Stream.ofNullable(this.fromFile.remove(job.name())))
+				.max(JobRecord.ORDER)
+				.filter((_) -> job.isRare())
+				.ifPresent((saved) -> restore(job, known, saved));
 			var _ = save(Objects.requireNonNullElse(this.host.recordOf(job.name()), known));
 		}
 	}
@@ -96,7 +123,7 @@ public final class SavedRuns {
 		// crashes.
 		boolean runsAnyway = (job.timetable().beginsAtOnce() && saved.stage() == JobRecord.Stage.RUNNING)
 				|| (due != null && owed != null && !owed.isAfter(due));
-		if (due == null || !due.isBefore(oldest) || isSkipped || runsAnyway) {
+		if (!isOverdue(saved) || isSkipped || runsAnyway) {
 			this.host.write(saved);
 		}
 		else if (!job.timetable().beginsAtOnce()) {

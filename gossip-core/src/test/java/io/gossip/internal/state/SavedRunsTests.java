@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.jobs.NodeJobs;
@@ -21,6 +22,7 @@ import io.gossip.internal.jobs.Timetable;
 import io.gossip.internal.ownership.Fleet;
 import io.gossip.internal.protocol.values.ValueMerge;
 import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.runtime.SimulatedHosts;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.ValueStore;
 import org.junit.jupiter.api.Tag;
@@ -162,6 +164,65 @@ class SavedRunsTests {
 			.contains("job 'job' for " + FIRST_TIME, "request it");
 		this.database.stop(this.node);
 		assertThat(warningsOf(start())).isEmpty();
+	}
+
+	private GossipNode named(String service, GossipNode seed, Path directory, ValueStorage store) {
+		return this.database.hosts.host()
+			.install(
+					SimulatedHosts.named(service + "-0")
+						.set(Settings.SERVICE, service)
+						.set(Settings.STATE_DIRECTORY, directory)
+						.set(Settings.VALUES_STORE, store)
+						.build(),
+					(seed != null) ? SimulatedHosts.through(seed) : null,
+					new ValueSites(null, directory, null, "", true));
+	}
+
+	private static void copy(Path from, Path to) throws IOException {
+		try (Stream<Path> files = Files.list(from)) {
+			for (Path file : files.toList()) {
+				Files.copy(file, to.resolve(file.getFileName()));
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "FILE", "MEMORY" })
+	void theNightDoesNotRunAgainFromTheRestoredDirectoryOfANamedInstance(ValueStorage store, @TempDir Path volume,
+			@TempDir Path backup) throws IOException {
+		this.database.stop(start(named("orders", null, volume, store)));
+		copy(volume, backup);
+		start(named("orders", null, volume, store));
+		runUntil(FIRST_TIME.plus(MINUTE));
+		stopUntil(FIRST_TIME.plus(HOUR.multipliedBy(23)));
+		start(named("orders", null, backup, store));
+		assertThat(this.runs).containsExactly(FIRST_TIME);
+		assertThat(warningsOf(this.node)).singleElement().asString().contains("job 'job' for " + FIRST_TIME);
+		runUntil(FIRST_TIME.plus(Duration.ofDays(1)).plus(MINUTE));
+		assertThat(this.runs).containsExactly(FIRST_TIME, FIRST_TIME.plus(Duration.ofDays(1)));
+	}
+
+	@Test
+	void theRestoredDirectoryOfAnotherServiceDoesNotRepeatTheNight(@TempDir Path volume, @TempDir Path backup)
+			throws IOException {
+		GossipNode gateway = this.database.start(named("gateway", null, volume, ValueStorage.MEMORY));
+		start(this.database.node("orders", gateway));
+		copy(volume, backup);
+		runUntil(FIRST_TIME.plus(MINUTE));
+		this.database.stop(gateway);
+		stopUntil(FIRST_TIME.plus(HOUR.multipliedBy(2)));
+		gateway = this.database.start(named("gateway", null, backup, ValueStorage.MEMORY));
+		start(this.database.node("orders", gateway, ValueSites.NONE, ValueStorage.MEMORY));
+		assertThat(this.runs).containsExactly(FIRST_TIME);
+	}
+
+	@Test
+	void aNamedInstanceMakesUpATimeWithinTheHourFromItsOwnFile(@TempDir Path volume) {
+		start(named("orders", null, volume, ValueStorage.MEMORY));
+		stopUntil(FIRST_TIME.plus(MINUTE.multipliedBy(50)));
+		start(named("orders", null, volume, ValueStorage.MEMORY));
+		assertThat(this.runs).containsExactly(FIRST_TIME);
+		assertThat(warningsOf(this.node)).isEmpty();
 	}
 
 	@Test
