@@ -83,10 +83,11 @@ public final class NetworkMonitor implements RunListener {
 			case Finding.RateLimited _ -> this.warnings
 				.raise(Warning.RATE_LIMITED, "This node has postponed a message or rejected a write, because it"
 						+ " reached gossip.advanced.limits.max-broadcasts-per-second. Slow down, or raise the limit.");
-			case Finding.TableFull _ -> this.warnings
-				.raise(Warning.MEMBERS_LIMIT, "This node ignores new members, because it has reached gossip."
-						+ AdvancedSettings.MAX_MEMBERS + " (" + this.config.get(AdvancedSettings.MAX_MEMBERS)
-						+ "). Raise the limit on all members, unless /actuator/gossip lists some that should not exist.");
+			case Finding.TableFull _ -> this.warnings.raise(Warning.MEMBERS_LIMIT,
+					"This node ignores new members, because it has reached gossip." + AdvancedSettings.MAX_MEMBERS
+							+ " (" + this.config.get(AdvancedSettings.MAX_MEMBERS)
+							+ "). Raise the limit on all members,"
+							+ " unless /actuator/gossip lists some that should not exist.");
 			case Finding.NoFileDescriptor _ -> this.warnings.raise(Warning.NO_FILE_DESCRIPTOR,
 					"Cannot open or accept TCP connections, because this process has run out of file descriptors."
 							+ " Joins and messages fail meanwhile. Look for a leak, or raise the limit (ulimit -n).");
