@@ -62,12 +62,15 @@ class RefreshBridgeTests {
 
 	private static ConfigurableApplicationContext billing;
 
+	/** Spring Cloud would otherwise refuse a change of the environment by itself. */
+	private static final String ANY_KEY = "--management.endpoint.env.post.valid-keys-regex=.*";
+
 	@BeforeAll
 	static void start(@TempDir Path folder) throws Exception {
 		configuration = Files.writeString(folder.resolve("greeting.properties"), "greeting.text=initial");
 		instances = new Instances(RefreshApplication.class, "--spring.config.import=file:" + configuration);
-		first = instances.join("orders", "--spring.cloud.bus.id=orders:8080");
-		second = instances.join("orders", "--spring.cloud.bus.id=orders:8080");
+		first = instances.join("orders", "--spring.cloud.bus.id=orders:8080", ANY_KEY);
+		second = instances.join("orders", "--spring.cloud.bus.id=orders:8080", ANY_KEY);
 		billing = instances.join("billing", "--management.endpoints.web.exposure.include=*");
 		second.addApplicationListener((ApplicationListener<ApplicationEvent>) (event) -> {
 			if (event instanceof RemoteApplicationEvent && !(event instanceof AckRemoteApplicationEvent)) {
