@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 import io.gossip.GossipException;
 
@@ -66,7 +67,7 @@ public final class NodeCalls {
 	 */
 	public <T> CompletionStage<T> callAsync(Call<T> call, Limit limit, int cost) {
 		if (!limit.room.tryAcquire(cost)) {
-			return CompletableFuture.<T>failedFuture(refuse(limit.name, limit.problem)).minimalCompletionStage();
+			return refuse(limit);
 		}
 		AtomicInteger held = new AtomicInteger(cost);
 		Runnable release = () -> limit.room.release(held.getAndSet(0));
@@ -76,6 +77,31 @@ public final class NodeCalls {
 				release.run();
 			}
 		}), release);
+	}
+
+	/**
+	 * Like {@link #callAsync(Call, Limit, int)}, for work that reaches the node thread
+	 * through a queue of its own, and waits for no other member.
+	 * @param queue takes the result to complete, or returns false if that thread has
+	 * ended
+	 */
+	public <T> CompletionStage<T> enqueue(Predicate<CompletableFuture<T>> queue, Limit limit, int cost) {
+		if (!limit.room.tryAcquire(cost)) {
+			return refuse(limit);
+		}
+		CompletableFuture<T> result = new CompletableFuture<>();
+		if (!queue.test(result)) {
+			result.completeExceptionally(ended());
+		}
+		return completedBy(this.completions, result, () -> limit.room.release(cost));
+	}
+
+	private <T> CompletionStage<T> refuse(Limit limit) {
+		return CompletableFuture.<T>failedFuture(refuse(limit.name, limit.problem)).minimalCompletionStage();
+	}
+
+	private static IllegalStateException ended() {
+		return new IllegalStateException("The node is closed, or its event loop is shut down");
 	}
 
 	/** Counts a call that exceeds a limit, and returns its exception. */
@@ -129,8 +155,7 @@ public final class NodeCalls {
 			}
 		});
 		if (!isAccepted) {
-			result
-				.completeExceptionally(new IllegalStateException("The node is closed, or its event loop is shut down"));
+			result.completeExceptionally(ended());
 		}
 		return result;
 	}

@@ -16,31 +16,47 @@ import org.jspecify.annotations.Nullable;
  * @param number the number of the message, of the first in a batch, or for a reminder
  * that of the next one
  * @param sentNanos when it was sent, by the sender's clock
- * @param payload the payload
+ * @param content the payload, which may be a part of the received array
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
-record Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payload) {
+record Envelope(Kind kind, int startId, long number, long sentNanos, ByteBuffer content) {
 
 	static final int HEADER_BYTES = 21;
 
 	/** What precedes each message in the payload of a batch. */
 	static final int LENGTH_BYTES = Short.BYTES;
 
-	/** Returns the payload of a batch. */
-	static byte[] join(List<byte[]> payloads) {
-		ByteBuffer out = ByteBuffer.allocate(payloads.stream().mapToInt((each) -> LENGTH_BYTES + each.length).sum());
+	Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payload) {
+		this(kind, startId, number, sentNanos, ByteBuffer.wrap(payload));
+	}
+
+	static byte[] encodeBatch(int startId, long first, long sentNanos, List<byte[]> payloads) {
+		ByteBuffer out = begin(Kind.BATCH, startId, first, sentNanos,
+				payloads.stream().mapToInt((each) -> LENGTH_BYTES + each.length).sum());
 		payloads.forEach((each) -> out.putShort((short) each.length).put(each));
 		return out.array();
+	}
+
+	private static ByteBuffer begin(Kind kind, int startId, long number, long sentNanos, int payloadBytes) {
+		return ByteBuffer.allocate(HEADER_BYTES + payloadBytes)
+			.put((byte) kind.code)
+			.putInt(startId)
+			.putLong(number)
+			.putLong(sentNanos);
+	}
+
+	/** Returns a copy of the payload. */
+	byte[] payload() {
+		return Arrays.copyOfRange(this.content.array(), this.content.position(), this.content.limit());
 	}
 
 	/** Returns the published messages in this envelope, or none if it is malformed. */
 	List<byte[]> messages() {
 		if (this.kind != Kind.BATCH) {
-			return List.of(this.payload);
+			return List.of(payload());
 		}
 		List<byte[]> messages = new ArrayList<>();
 		try {
-			for (ByteBuffer in = ByteBuffer.wrap(this.payload); in.hasRemaining();) {
+			for (ByteBuffer in = this.content.duplicate(); in.hasRemaining();) {
 				byte[] message = new byte[Short.toUnsignedInt(in.getShort())];
 				in.get(message);
 				messages.add(message);
@@ -53,12 +69,8 @@ record Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payl
 	}
 
 	byte[] encode() {
-		return ByteBuffer.allocate(HEADER_BYTES + this.payload.length)
-			.put((byte) this.kind.code)
-			.putInt(this.startId)
-			.putLong(this.number)
-			.putLong(this.sentNanos)
-			.put(this.payload)
+		return begin(this.kind, this.startId, this.number, this.sentNanos, this.content.remaining())
+			.put(this.content.duplicate())
 			.array();
 	}
 
@@ -68,8 +80,7 @@ record Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payl
 		int code = (bytes.length >= HEADER_BYTES) ? in.get() : -1;
 		for (Kind kind : Kind.values()) {
 			if (kind.code == code) {
-				return new Envelope(kind, in.getInt(), in.getLong(), in.getLong(),
-						Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length));
+				return new Envelope(kind, in.getInt(), in.getLong(), in.getLong(), in);
 			}
 		}
 		return null;

@@ -25,7 +25,7 @@ final class Feed {
 
 	private final int startId;
 
-	/** Null until the first blocking call on a topic of the application. */
+	/** Null for a topic of the library. */
 	@Nullable Pace pace;
 
 	/** The version of the publisher at the last message. */

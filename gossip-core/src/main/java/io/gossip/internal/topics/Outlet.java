@@ -4,31 +4,32 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the messages of the blocking {@code publish} on one topic without waiting for the
- * node thread, for as long as the topic has credit. Messages that wait for that thread
- * anyway share a batch, and none waits for a batch to fill. Any thread may call the
- * methods, unless noted.
+ * Takes the messages of one topic without waiting for the node thread: those of the
+ * blocking {@code publish} for as long as the topic has credit, and all asynchronous
+ * ones. Messages that wait for that thread anyway share a batch, and none waits for a
+ * batch to fill. Any thread may call the methods, unless noted.
  */
 final class Outlet {
-
-	/** Each message also counts {@link History#ENTRY_BYTES}. */
-	static final int CREDIT_BYTES = 64 * 1024;
 
 	/** With its headers, a batch fits the smallest frame that a node may allow. */
 	private static final int MAX_BATCH_BYTES = 20 * 1024;
 
 	private final Scheduler scheduler;
 
-	private final Consumer<List<byte[]>> publisher;
+	private final BiConsumer<Outlet, Batch> publisher;
 
 	/** The batches whose tasks have yet to run, the oldest first. */
-	private final Deque<List<byte[]>> waiting = new ArrayDeque<>();
+	private final Deque<Batch> waiting = new ArrayDeque<>();
+
+	/** Like the credit, it counts {@link History#ENTRY_BYTES} for each message. */
+	private int waitingBytes;
 
 	private int creditBytes;
 
@@ -37,9 +38,10 @@ final class Outlet {
 
 	/**
 	 * Creates an outlet without credit.
-	 * @param publisher gets each batch on the node thread
+	 * @param publisher gets each batch on the node thread, and throws an
+	 * {@link IllegalStateException} if the node is no member
 	 */
-	Outlet(Scheduler scheduler, Consumer<List<byte[]>> publisher) {
+	Outlet(Scheduler scheduler, BiConsumer<Outlet, Batch> publisher) {
 		this.scheduler = scheduler;
 		this.publisher = publisher;
 	}
@@ -47,26 +49,37 @@ final class Outlet {
 	/** Returns false if the caller has to wait for the node thread itself. */
 	boolean offer(byte[] payload) {
 		// That call throws the right exception in these cases.
-		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread() && !this.scheduler.hasEnded()
-				&& add(payload);
+		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread() && add(payload, null);
 	}
 
-	private synchronized boolean add(byte[] payload) {
+	/**
+	 * Adds a message.
+	 * @param result completes on the node thread when the message is published. Without
+	 * one, the message needs credit.
+	 * @return false if that is lacking, or the node thread has ended
+	 */
+	synchronized boolean add(byte[] payload, @Nullable CompletableFuture<Void> result) {
 		int cost = History.ENTRY_BYTES + payload.length;
 		int bytes = Envelope.LENGTH_BYTES + payload.length;
-		if (cost > this.creditBytes) {
+		if ((result == null && cost > this.creditBytes) || this.scheduler.hasEnded()) {
 			return false;
 		}
 		if (bytes > this.roomBytes) {
 			if (!this.scheduler.execute(this::publishOldest)) {
 				return false;
 			}
-			this.waiting.add(new ArrayList<>());
+			this.waiting.add(new Batch());
 			this.roomBytes = MAX_BATCH_BYTES;
 		}
-		this.waiting.getLast().add(payload);
+		Batch batch = this.waiting.getLast();
+		batch.payloads.add(payload);
+		if (result != null) {
+			batch.results.add(result);
+		}
+		batch.cost += cost;
+		this.waitingBytes += cost;
 		this.roomBytes -= bytes;
-		this.creditBytes -= cost;
+		this.creditBytes = Math.max(0, this.creditBytes - cost);
 		return true;
 	}
 
@@ -75,37 +88,63 @@ final class Outlet {
 		this.roomBytes = -1;
 	}
 
-	synchronized void setCredit(int bytes) {
-		this.creditBytes = bytes;
+	/** Sets the credit to what is free of the window, less what waits here. */
+	synchronized void setCredit(int freeBytes) {
+		this.creditBytes = Math.max(0, freeBytes - this.waitingBytes);
+	}
+
+	synchronized void limitCredit(int maxBytes) {
+		this.creditBytes = Math.min(this.creditBytes, maxBytes);
 	}
 
 	/** Withdraws the credit, and publishes what waits. Only for the node thread. */
 	void drain() {
 		setCredit(0);
-		for (List<byte[]> batch = take(); batch != null; batch = take()) {
-			this.publisher.accept(batch);
+		// Asynchronous callers may add further batches all the time.
+		for (int left = waitingBatches(); left > 0; left--) {
+			publishOldest();
 		}
 	}
 
-	/** Withdraws the credit, and discards what waits. */
-	synchronized void discard() {
-		this.creditBytes = 0;
-		this.roomBytes = -1;
-		this.waiting.clear();
+	private synchronized int waitingBatches() {
+		return this.waiting.size();
 	}
 
 	private void publishOldest() {
-		List<byte[]> batch = take();
-		if (batch != null) {
-			this.publisher.accept(batch);
+		Batch batch = take();
+		if (batch == null) {
+			return;
+		}
+		try {
+			this.publisher.accept(this, batch);
+			batch.results.forEach((result) -> result.complete(null));
+		}
+		catch (RuntimeException | Error ex) {
+			batch.results.forEach((result) -> result.completeExceptionally(ex));
+			if (!(ex instanceof IllegalStateException)) {
+				throw ex;
+			}
 		}
 	}
 
-	private synchronized @Nullable List<byte[]> take() {
+	private synchronized @Nullable Batch take() {
 		if (this.waiting.size() == 1) {
 			this.roomBytes = -1;
 		}
-		return this.waiting.poll();
+		Batch batch = this.waiting.poll();
+		this.waitingBytes -= (batch != null) ? batch.cost : 0;
+		return batch;
+	}
+
+	/** Messages that travel in one frame. */
+	static final class Batch {
+
+		final List<byte[]> payloads = new ArrayList<>();
+
+		private final List<CompletableFuture<Void>> results = new ArrayList<>();
+
+		private int cost;
+
 	}
 
 }

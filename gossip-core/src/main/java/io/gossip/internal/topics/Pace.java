@@ -10,23 +10,33 @@ import java.util.concurrent.TimeUnit;
 import io.gossip.Member;
 import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Flow control for the blocking {@code publish} on one topic. The call that renews the
- * credit of its {@link Outlet} waits while a subscriber is too far behind, but only for a
- * second. A subscriber that still holds it up is then <em>left behind</em>, and the topic
- * has no credit until that one has caught up. Only the node thread calls the methods.
+ * Flow control for one topic. Its {@link Outlet} gets as credit what is free of a window
+ * of messages that some subscriber has not taken. A {@linkplain LoopDetector loop} that
+ * finds the window full waits for the next step of each subscriber, but only for a
+ * second. One that still holds it up is then <em>left behind</em>, and the topic has no
+ * credit until that one has caught up. Only the node thread calls the methods.
  */
 final class Pace {
 
-	private static final int STEP_BYTES = Outlet.CREDIT_BYTES;
+	static final int STEP_BYTES = 64 * 1024;
 
-	/** With two more steps, this stays within what a connection lets wait. */
-	private static final int WINDOW_BYTES = 4 * STEP_BYTES;
+	/** As much as a connection lets wait. */
+	static final int MAX_WINDOW_BYTES = 8 * STEP_BYTES;
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.topics");
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1) - 2 * POLL_NANOS;
+
+	/** A burst is over when no loop has asked for credit for this long. */
+	private static final long BURST_GAP_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+	private final String topic;
 
 	private final Scheduler scheduler;
 
@@ -36,7 +46,7 @@ final class Pace {
 
 	private final CoalescingTask polls;
 
-	/** The steps since the last that is a whole window back, the oldest first. */
+	/** The step that a loop may have to wait for, and all later ones. */
 	private final List<Step> steps = new ArrayList<>(List.of(new Step(0, 0, 0)));
 
 	private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
@@ -49,11 +59,18 @@ final class Pace {
 
 	private long waitingSinceNanos;
 
-	Pace(Scheduler scheduler, Outlet outlet, Subscribers subscribers) {
+	/**
+	 * How long the current burst has been held up, without the waits of a few moments.
+	 */
+	private long heldNanos;
+
+	Pace(String topic, Scheduler scheduler, Outlet outlet, Subscribers subscribers) {
+		this.topic = topic;
 		this.scheduler = scheduler;
 		this.outlet = outlet;
 		this.subscribers = subscribers;
 		this.polls = CoalescingTask.delayed(scheduler, POLL_NANOS, this::poll);
+		this.waitingSinceNanos = scheduler.nanoTime() - BURST_GAP_NANOS;
 	}
 
 	/** Counts messages that have just been published, and asks at every second step. */
@@ -64,24 +81,69 @@ final class Pace {
 		if (this.bytes - this.steps.getLast().bytes < STEP_BYTES) {
 			return;
 		}
-		Step step = new Step(this.bytes, next, version);
-		this.steps.add(step);
-		while (this.bytes - this.steps.get(1).bytes >= WINDOW_BYTES) {
+		this.steps.add(new Step(this.bytes, next, version));
+		while (this.bytes - this.steps.get(1).bytes >= MAX_WINDOW_BYTES) {
 			this.steps.removeFirst();
 		}
 		if (this.isQuestionDue) {
-			this.subscribers.lacking(step).forEach(this.subscribers::ask);
+			askAboutLastStep();
 		}
-		this.isQuestionDue = !this.isQuestionDue;
+		else {
+			this.isQuestionDue = true;
+		}
 	}
 
-	/** Completes a call once the subscribers permit more messages. */
+	private void askAboutLastStep() {
+		this.isQuestionDue = false;
+		this.subscribers.lacking(this.steps.getLast()).forEach(this.subscribers::ask);
+	}
+
+	/** Renews the credit for a caller that must not wait. */
+	void renew() {
+		this.outlet.setCredit(findFreeBytes());
+		limitCredit();
+	}
+
+	/**
+	 * Keeps the credit of quiet topics from adding up to more than the connections hold.
+	 */
+	void limitCredit() {
+		this.outlet.limitCredit(STEP_BYTES);
+	}
+
+	/** Completes the call of a loop once the subscribers permit more messages. */
 	void renew(CompletableFuture<Void> call) {
 		if (this.waiting.isEmpty()) {
+			this.heldNanos = isInBurst(this.scheduler.nanoTime()) ? this.heldNanos : 0;
 			this.waitingSinceNanos = this.scheduler.nanoTime();
+			// One step is enough even if the window has shrunk, so that a slow listener
+			// is not left behind because another topic has begun a burst.
+			if (findFreeBytes() < STEP_BYTES / 2 && this.steps.size() > 1 && isTaken(this.steps.getFirst())) {
+				this.steps.removeFirst();
+				if (this.isQuestionDue && this.steps.size() == 1) {
+					askAboutLastStep();
+				}
+			}
 		}
 		this.waiting.add(call);
 		review();
+	}
+
+	boolean isInBurst(long nowNanos) {
+		return nowNanos - this.waitingSinceNanos < BURST_GAP_NANOS;
+	}
+
+	private boolean isTaken(Step step) {
+		return this.subscribers.lacking(step).isEmpty();
+	}
+
+	private int findFreeBytes() {
+		while (this.steps.size() > 1 && isTaken(this.steps.get(1))) {
+			this.steps.removeFirst();
+		}
+		Step oldest = this.steps.getFirst();
+		return isTaken(oldest)
+				? Math.clamp(this.subscribers.windowBytes() - (this.bytes - oldest.bytes), 0, MAX_WINDOW_BYTES) : 0;
 	}
 
 	/** Follows news of a subscriber. */
@@ -90,7 +152,7 @@ final class Pace {
 			return;
 		}
 		if (findSlow().isEmpty()) {
-			release(this.leftBehind.isEmpty() ? Outlet.CREDIT_BYTES : 0);
+			release(findFreeBytes());
 		}
 		else {
 			this.polls.request();
@@ -108,10 +170,22 @@ final class Pace {
 		if (this.waiting.isEmpty()) {
 			return;
 		}
-		if (this.scheduler.nanoTime() - this.waitingSinceNanos > MAX_WAIT_NANOS - 2 * POLL_NANOS) {
-			this.leftBehind.addAll(findSlow());
+		long waitedNanos = this.scheduler.nanoTime() - this.waitingSinceNanos;
+		List<Member> slow = findSlow();
+		if (waitedNanos >= POLL_NANOS && !slow.isEmpty() && this.heldNanos < MAX_WAIT_NANOS) {
+			this.heldNanos = Math.max(this.heldNanos + POLL_NANOS, waitedNanos);
+			if (this.heldNanos >= MAX_WAIT_NANOS) {
+				LOGGER.warn("A loop that publishes on topic '{}' has waited a second for {}, which does not take the"
+						+ " messages as fast. Check the listeners there, or use publishAsync, which never waits",
+						this.topic, String.join(", ", slow.stream().map(Member::name).toList()));
+			}
 		}
-		findSlow().forEach(this.subscribers::ask);
+		if (waitedNanos > MAX_WAIT_NANOS) {
+			this.leftBehind.addAll(slow);
+		}
+		else {
+			slow.forEach(this.subscribers::ask);
+		}
 		review();
 	}
 
@@ -141,6 +215,9 @@ final class Pace {
 
 		/** Asks one of them how far it has come. */
 		void ask(Member subscriber);
+
+		/** Returns the topic's share of what may be on its way to each of them. */
+		int windowBytes();
 
 	}
 

@@ -41,6 +41,9 @@ final class Publisher {
 
 	private static final int MAX_REPLAY_BYTES = 64 * 1024;
 
+	/** A quarter of what all connections together let wait. */
+	private static final int MAX_IN_FLIGHT_BYTES = 8 << 20;
+
 	private final Scheduler scheduler;
 
 	private final Messenger messenger;
@@ -84,36 +87,39 @@ final class Publisher {
 		publish(feedOf(channel), List.of(payload));
 	}
 
-	/** Publishes a message whose caller has found no credit, and renews that. */
-	void publish(TopicChannel channel, byte[] payload, Outlet outlet, CompletableFuture<Void> call) {
-		Feed feed = feedOf(channel);
-		publish(feed, List.of(payload));
-		if (feed.pace == null) {
-			feed.pace = new Pace(this.scheduler, outlet, new Subscribers(feed));
-			this.paces.add(feed.pace);
-		}
-		if (feed.isGossiped) {
-			outlet.setCredit(0);
-			call.complete(null);
+	/**
+	 * Publishes a message whose caller has found no credit, and renews that.
+	 * @param mayWait whether the call may complete only once the subscribers are close
+	 */
+	void publish(TopicChannel channel, byte[] payload, Outlet outlet, boolean mayWait, CompletableFuture<Void> call) {
+		Pace pace = publishPaced(channel, outlet, List.of(payload));
+		if (mayWait) {
+			pace.renew(call);
 		}
 		else {
-			feed.pace.onPublished(List.of(payload), feed.history.next(), feed.version);
-			feed.pace.renew(call);
+			pace.renew();
+			call.complete(null);
 		}
 	}
 
-	/** Publishes messages for which an {@link Outlet} had credit. */
-	void publishBatch(TopicChannel channel, List<byte[]> payloads) {
+	/** Publishes messages of an application's topic, in one frame if they go over TCP. */
+	Pace publishPaced(TopicChannel channel, Outlet outlet, List<byte[]> payloads) {
 		Feed feed = feedOf(channel);
-		Pace pace = Objects.requireNonNull(feed.pace, "credit comes from the pace");
+		Pace pace = feed.pace;
+		if (pace == null) {
+			pace = new Pace(channel.name(), this.scheduler, outlet, new Subscribers(feed));
+			feed.pace = pace;
+			this.paces.add(pace);
+		}
 		if (directAudience(feed) != null) {
 			publish(feed, payloads);
-			pace.onPublished(payloads, feed.history.next(), feed.version);
 		}
 		else {
-			pace.release(0);
+			outlet.setCredit(0);
 			payloads.forEach((payload) -> publish(feed, List.of(payload)));
 		}
+		pace.onPublished(payloads, feed.history.next(), feed.version);
+		return pace;
 	}
 
 	private Feed feedOf(TopicChannel channel) {
@@ -130,7 +136,7 @@ final class Publisher {
 		TopicChannel channel = feed.channel;
 		byte[] message = (payloads.size() == 1)
 				? envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payloads.getFirst())
-				: envelope(Envelope.Kind.BATCH, feed.history.next(), Envelope.join(payloads));
+				: Envelope.encodeBatch(this.startId, feed.history.next(), nowNanos, payloads);
 		payloads.forEach((payload) -> this.histories.add(feed.history, nowNanos, payload));
 		feed.onPublished(nowNanos, this.summaries.nextVersion());
 		List<Member> audience = directAudience(feed);
@@ -300,6 +306,7 @@ final class Publisher {
 		}
 		long nowNanos = this.scheduler.nanoTime();
 		this.summaries.sendAll();
+		this.paces.forEach(Pace::limitCredit);
 		long overdueVersion = this.summaries.overdueVersion();
 		boolean isNeeded = this.summaries.unconfirmed() > 0;
 		for (Feed feed : this.feeds.values()) {
@@ -332,6 +339,19 @@ final class Publisher {
 		@Override
 		public void ask(Member subscriber) {
 			Publisher.this.summaries.send(subscriber);
+		}
+
+		/** All topics share the connections, and gossip has a rate limit of its own. */
+		@Override
+		public int windowBytes() {
+			List<Member> audience = directAudience(this.feed);
+			if (audience == null) {
+				return 0;
+			}
+			long nowNanos = Publisher.this.scheduler.nanoTime();
+			long bursts = Publisher.this.paces.stream().filter((pace) -> pace.isInBurst(nowNanos)).count();
+			int connectionBytes = Math.min(Pace.MAX_WINDOW_BYTES, MAX_IN_FLIGHT_BYTES / Math.max(1, audience.size()));
+			return Math.clamp(connectionBytes / Math.max(1, bursts), Pace.STEP_BYTES, Pace.MAX_WINDOW_BYTES);
 		}
 
 	}

@@ -61,16 +61,22 @@ final class TopicHandle<T> implements Topic<T> {
 		Outlet own = this.outlet;
 		if (own == null) {
 			this.node.calls.call(publication(bytes));
+			return;
 		}
-		else if (!own.offer(bytes)) {
-			this.node.calls.<Void>call((result) -> publisher().publish(this.channel, bytes, own, result));
+		boolean isLoop = this.node.loops.count(bytes.length);
+		if (!own.offer(bytes)) {
+			this.node.calls.<Void>call((result) -> publisher().publish(this.channel, bytes, own, isLoop, result));
+			this.node.loops.onWaited();
 		}
 	}
 
 	@Override
 	public CompletionStage<Void> publishAsync(T payload) {
 		byte[] bytes = encode(payload);
-		return callAsync(publication(bytes), bytes);
+		Outlet own = this.outlet;
+		return (own != null)
+				? this.node.calls.enqueue((result) -> own.add(bytes, result), this.limit, CALL_BYTES + bytes.length)
+				: callAsync(publication(bytes), bytes);
 	}
 
 	private CompletionStage<Void> callAsync(NodeCalls.Call<Void> call, byte[] bytes) {
@@ -168,7 +174,7 @@ final class TopicHandle<T> implements Topic<T> {
 	 * throws because the node is no member
 	 */
 	record Node(GossipConfig config, Supplier<NodeId> self, NodeCalls calls, Messenger messenger, DirectSender sender,
-			Function<String, Publisher> publisher) {
+			LoopDetector loops, Function<String, Publisher> publisher) {
 	}
 
 }

@@ -14,7 +14,9 @@ public final class FuzzedTopics {
 		if (envelope != null) {
 			assertThat(envelope.encode()).isEqualTo(input);
 			if (envelope.kind() == Envelope.Kind.BATCH && !envelope.messages().isEmpty()) {
-				assertThat(Envelope.join(envelope.messages())).isEqualTo(envelope.payload());
+				assertThat(Envelope.encodeBatch(envelope.startId(), envelope.number(), envelope.sentNanos(),
+						envelope.messages()))
+					.isEqualTo(input);
 			}
 		}
 		LeaveNotice notice = LeaveNotice.decode(0, input);

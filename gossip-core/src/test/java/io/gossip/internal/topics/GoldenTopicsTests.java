@@ -20,7 +20,10 @@ class GoldenTopicsTests {
 			assertThat(Envelope.decode(bytes).encode()).isEqualTo(bytes);
 			golden.add("envelope." + kind, bytes);
 		}
-		golden.add("batch", Envelope.join(List.of(new byte[] { 4 }, new byte[0], new byte[] { 5, 6 })));
+		golden.add("batch",
+				Envelope
+					.decode(Envelope.encodeBatch(1, 2, 3, List.of(new byte[] { 4 }, new byte[0], new byte[] { 5, 6 })))
+					.payload());
 		List<Control> controls = List.of(new Control.Summary(1, 2, 3, true, Map.of("prices", 4L)),
 				new Control.Confirmation(1, 2), new Control.Fetch("prices", 1, 2, 3, 4),
 				new Control.Replay("prices", 1, 2, 3, true), new Control.Receipt(1, 2, true),

@@ -1,0 +1,63 @@
+package io.gossip.internal.topics;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import io.gossip.Codec;
+import io.gossip.MessagesMissed;
+import io.gossip.Topic;
+import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
+import io.gossip.testing.TestNodes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Bursts of many threads that together exceed the history, over a real connection. */
+@Tag("system") // a subscriber that gets no CPU time for a second is left behind
+@Isolated
+class WideBurstIT {
+
+	@AutoClose
+	private final TestNodes nodes = new TestNodes();
+
+	private static List<Topic<byte[]>> topics(GossipNode node, int count) {
+		return IntStream.range(0, count).mapToObj((i) -> node.cluster().topic("t" + i, Codec.bytes())).toList();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "200, 1, 250", "256, 256, 500", "1, 256, 100000" })
+	void aSubscriberThatKeepsUpLosesNothing(int threads, int topicCount, int kilobytesEach) {
+		GossipNode subscriber = this.nodes.started(TestNodes.patient("shop", "subscriber"));
+		GossipNode publisher = this.nodes.started(TestNodes.patient("shop", "publisher"), subscriber);
+		Eventually.eventually("one view", () -> TestNodes.isOneView(subscriber, publisher));
+		AtomicInteger heard = new AtomicInteger();
+		List<MessagesMissed> missed = new CopyOnWriteArrayList<>();
+		for (Topic<byte[]> topic : topics(subscriber, topicCount)) {
+			topic.subscribe((_) -> heard.incrementAndGet());
+			topic.onMissed(missed::add);
+		}
+		List<Topic<byte[]>> topics = topics(publisher, topicCount);
+		Phaser start = new Phaser(threads);
+		try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+			IntStream.range(0, threads).forEach((thread) -> pool.execute(() -> {
+				start.arriveAndAwaitAdvance();
+				for (int i = 0; i < kilobytesEach; i++) {
+					topics.get((thread + ((threads == 1) ? i : 0)) % topicCount).publish(new byte[1000]);
+				}
+			}));
+		}
+		Eventually.eventually("all messages", () -> heard.get() == threads * kilobytesEach || !missed.isEmpty());
+		assertThat(missed).isEmpty();
+	}
+
+}
