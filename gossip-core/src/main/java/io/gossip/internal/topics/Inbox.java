@@ -119,7 +119,7 @@ final class Inbox {
 			this.ignored = (number < this.next) ? Math.min(this.ignored, number) : Long.MAX_VALUE;
 			if ((number == this.next || (number > this.next && hasRoom))
 					&& this.early.putIfAbsent(number, payload) == null) {
-				this.earlyBytes += History.ENTRY_BYTES + payload.length;
+				countEarly(History.ENTRY_BYTES + payload.length);
 			}
 			number++;
 		}
@@ -188,9 +188,7 @@ final class Inbox {
 			this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
 			this.next = Math.max(Math.min(published, this.ignored), 0);
 		}
-		this.early.clear();
-		this.earlyBytes = 0;
-		this.backlogBytes = 0;
+		clearEarly();
 		this.known = published;
 		this.replayEnd = 0;
 		this.fetches = 0;
@@ -240,9 +238,20 @@ final class Inbox {
 
 	private byte[] remove(long number) {
 		byte[] payload = Objects.requireNonNull(this.early.remove(number));
-		this.earlyBytes -= History.ENTRY_BYTES + payload.length;
+		countEarly(-History.ENTRY_BYTES - payload.length);
 		this.backlogBytes = Math.max(0, this.backlogBytes - History.ENTRY_BYTES - payload.length);
 		return payload;
+	}
+
+	private void countEarly(int bytes) {
+		this.earlyBytes += bytes;
+		this.channel.countInInboxes(bytes);
+	}
+
+	private void clearEarly() {
+		this.early.clear();
+		countEarly(-this.earlyBytes);
+		this.backlogBytes = 0;
 	}
 
 	private void deliverWhile(BooleanSupplier hasRoom) {
@@ -332,9 +341,7 @@ final class Inbox {
 	void close() {
 		this.isClosed = true;
 		this.spacing = 1;
-		this.early.clear();
-		this.earlyBytes = 0;
-		this.backlogBytes = 0;
+		clearEarly();
 	}
 
 	void open(long since) {

@@ -27,16 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicChannel extends ListenerQueue<Object> {
 
-	private static final long MAX_QUEUED_BYTES = 1 << 24;
-
-	/** How many bytes may wait in the inboxes before their publishers are slowed down. */
-	private static final int MAX_BACKLOG_BYTES = History.MAX_BYTES / 2;
+	private static final int MAX_QUEUED_BYTES = 1 << 24;
 
 	private final String name;
 
 	private final Scheduler scheduler;
 
 	private final Messenger messenger;
+
+	private final MessageBudget budget;
 
 	private final int maxQueued;
 
@@ -52,18 +51,21 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private long queuedBytes;
 
+	private long inboxBytes;
+
 	/** Whether the inboxes have to be told when there is room again. */
 	private boolean wasFull;
 
 	/** Messages that were published before this time do not concern this node. */
 	private long sinceNanos;
 
-	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, int maxQueued,
-			Predicate<Member> audience) {
+	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, MessageBudget budget,
+			int maxQueued, Predicate<Member> audience) {
 		super(callbacks, "topic '" + name + "'");
 		this.name = name;
 		this.scheduler = scheduler;
 		this.messenger = messenger;
+		this.budget = budget;
 		this.maxQueued = maxQueued;
 		this.audience = audience;
 		this.sinceNanos = scheduler.nanoTime();
@@ -140,7 +142,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	synchronized boolean hasRoom() {
-		boolean hasRoom = queued() < this.maxQueued && this.queuedBytes < MAX_QUEUED_BYTES;
+		boolean hasRoom = queued() < this.maxQueued && this.queuedBytes < this.budget.limit(MAX_QUEUED_BYTES);
 		this.wasFull |= !hasRoom;
 		return hasRoom;
 	}
@@ -156,16 +158,24 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * drop has to be fetched, which is slower than a fast publisher.
 	 */
 	boolean hasRoomInInboxes() {
-		return this.inboxes.values().stream().mapToLong(Inbox::earlyBytes).sum() < History.MAX_BYTES;
+		return this.inboxBytes < this.budget.limit(History.MAX_BYTES);
+	}
+
+	void countInInboxes(int bytes) {
+		this.inboxBytes += bytes;
+		this.budget.count(bytes);
 	}
 
 	/**
-	 * Returns by how much one inbox may extend its backlog. Only what is free is shared
-	 * out, because a publisher whose share shrank would wait long enough to leave this
-	 * node behind.
+	 * Returns by how much one inbox may extend its backlog, which may take half of their
+	 * room before the publishers are slowed down. Only what is free is shared out,
+	 * because a publisher whose share shrank would wait long enough to leave this node
+	 * behind.
 	 */
 	long shareOfFreeBacklogBytes() {
-		return (MAX_BACKLOG_BYTES - this.inboxes.values().stream().mapToLong(Inbox::backlogBytes).sum())
+		return Math.max(0,
+				this.budget.limit(History.MAX_BYTES) / 2
+						- this.inboxes.values().stream().mapToLong(Inbox::backlogBytes).sum())
 				/ Math.max(1, this.inboxes.values().stream().filter((inbox) -> inbox.earlyBytes() > 0).count());
 	}
 
@@ -204,7 +214,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * @return false if the message is rejected, because too many already wait for that
 	 */
 	synchronized boolean deliverDirect(Member sender, byte[] payload, Runnable receipt) {
-		if (this.receipts.size() >= this.maxQueued || this.queuedBytes >= 2 * MAX_QUEUED_BYTES) {
+		boolean isBudgetSpent = this.budget.limit(MAX_QUEUED_BYTES) == MessageBudget.MIN_SHARE_BYTES;
+		if (this.receipts.size() >= this.maxQueued
+				|| this.queuedBytes >= 2 * (isBudgetSpent ? MessageBudget.MIN_SHARE_BYTES : MAX_QUEUED_BYTES)) {
 			return false;
 		}
 		if (hasRoom() && this.receipts.isEmpty()) {
@@ -228,22 +240,28 @@ final class TopicChannel extends ListenerQueue<Object> {
 			waiting.removeLast();
 			return waiting.add(new MessagesMissed(this.name, missed.cause(), null));
 		}
-		this.queuedBytes += bytesOf(event);
+		countQueued(bytesOf(event));
 		return waiting.add(event);
 	}
 
 	@Override
 	protected void taken(Object event) {
-		this.queuedBytes -= bytesOf(event);
+		countQueued(-bytesOf(event));
 		Runnable receipt = this.receipts.poll();
 		if (receipt != null) {
 			this.scheduler.execute(receipt);
 		}
 		// A fast publisher would outrun its history while the inboxes wait for a timer.
-		if (this.wasFull && queued() <= this.maxQueued / 2 && this.queuedBytes <= MAX_QUEUED_BYTES / 2) {
+		if (this.wasFull && queued() <= this.maxQueued / 2
+				&& this.queuedBytes <= this.budget.limit(MAX_QUEUED_BYTES) / 2) {
 			this.wasFull = false;
 			this.scheduler.execute(() -> this.inboxes.values().forEach(Inbox::onRoom));
 		}
+	}
+
+	private void countQueued(int bytes) {
+		this.queuedBytes += bytes;
+		this.budget.count(bytes);
 	}
 
 	private static int bytesOf(Object event) {

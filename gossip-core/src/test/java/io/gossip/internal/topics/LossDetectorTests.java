@@ -55,7 +55,8 @@ class LossDetectorTests {
 	LossDetectorTests() {
 		Scheduler scheduler = this.time.newScheduler();
 		TopicChannel channel = new TopicChannel("prices", scheduler,
-				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16, (member) -> {
+				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, new MessageBudget(), 16,
+				(member) -> {
 					this.audienceTests++;
 					return member.name().startsWith("orders");
 				});

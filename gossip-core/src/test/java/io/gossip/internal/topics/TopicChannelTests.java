@@ -16,7 +16,8 @@ class TopicChannelTests {
 	private final Scheduler scheduler = this.time.newScheduler();
 
 	private final TopicChannel channel = new TopicChannel("prices", this.scheduler,
-			new Callbacks(this.scheduler, new Warnings(() -> 0, () -> "node")), null, 16, (member) -> true);
+			new Callbacks(this.scheduler, new Warnings(() -> 0, () -> "node")), null, new MessageBudget(), 16,
+			(member) -> true);
 
 	private boolean accepts(int startId, long number) {
 		return this.channel.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),

@@ -1,0 +1,79 @@
+package io.gossip.internal.topics;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+import io.gossip.Codec;
+import io.gossip.Topic;
+import io.gossip.simulator.internal.SimulatedCluster;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class MessageBudgetTests {
+
+	private static final Duration SECOND = Duration.ofSeconds(1);
+
+	private final SimulatedCluster world = SimulatedCluster.builder().nodes(2).recordsEvents(false).build();
+
+	private final AtomicLong heardBytes = new AtomicLong();
+
+	private List<Topic<byte[]>> topics(int node, int count) {
+		return IntStream.range(0, count)
+			.mapToObj((i) -> this.world.node(node).cluster().topic("t" + i, Codec.bytes()))
+			.toList();
+	}
+
+	private Topic<byte[]> evictions(int node) {
+		return this.world.node(node).gossipNode().services().reservedTopic("cache.a", Codec.bytes(), (_) -> true);
+	}
+
+	private void hold(boolean isHeld) {
+		this.world.node(1).gossipNode().services().start().setEventsHeld(isHeld);
+	}
+
+	private void fillWhileStuck(int topicCount) {
+		hold(true);
+		for (Topic<byte[]> topic : topics(0, topicCount)) {
+			for (int i = 0; i < 1600; i++) {
+				topic.publishAsync(new byte[8192]);
+				this.world.run(Duration.ofMillis(1));
+			}
+		}
+	}
+
+	/** The publisher stops first, so that nothing can be fetched from it. */
+	private long releaseWhatIsKept() {
+		this.world.node(0).gossipNode().leave();
+		this.world.node(0).gossipNode().halt();
+		hold(false);
+		this.world.run(Duration.ofSeconds(20));
+		return this.heardBytes.getAndSet(0);
+	}
+
+	@Test
+	void twelveStuckTopicsShareOneBudgetAndLeaveRoomForTheCaches() {
+		topics(0, 12);
+		topics(1, 12)
+			.forEach((topic) -> topic.subscribe((message) -> this.heardBytes.addAndGet(message.payload().length)));
+		AtomicInteger evicted = new AtomicInteger();
+		evictions(1).subscribe((_) -> evicted.incrementAndGet());
+		this.world.startAll();
+		this.world.run(Duration.ofSeconds(20));
+
+		fillWhileStuck(12);
+		IntStream.range(0, 500).forEach((_) -> evictions(0).publish(new byte[8192]));
+		this.world.run(SECOND);
+		assertThat(evicted).hasValue(500);
+		assertThat(releaseWhatIsKept()).isBetween(30L << 20, 42L << 20);
+
+		this.world.node(0).gossipNode().start();
+		this.world.run(Duration.ofSeconds(20));
+		fillWhileStuck(1);
+		assertThat(releaseWhatIsKept()).as("the budget is free again").isGreaterThan(11L << 20);
+	}
+
+}
