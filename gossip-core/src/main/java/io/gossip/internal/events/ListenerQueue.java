@@ -66,6 +66,11 @@ public abstract class ListenerQueue<E> {
 	protected void taken(E event) {
 	}
 
+	/** Has an idle lane begin to deliver, at once or soon. Called with the lock held. */
+	protected void wake(Runnable wakeUp) {
+		wakeUp.run();
+	}
+
 	public Subscription subscribe(Consumer<? super E> listener) {
 		return this.listeners.subscribe(listener);
 	}
@@ -109,7 +114,7 @@ public abstract class ListenerQueue<E> {
 		else if (!this.isHeld) {
 			this.isDraining = true;
 			this.takenNanos = this.callbacks.nanoTime();
-			this.lane.execute(this::drain);
+			wake(() -> this.lane.execute(this::drain));
 		}
 	}
 

@@ -1,17 +1,21 @@
 package io.gossip.internal.topics;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.NodeId;
+import io.gossip.Subscription;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ListenerQueue;
 import io.gossip.internal.protocol.GossipMessage;
@@ -49,6 +53,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 	/** The last direct message of each sender. */
 	private final Map<NodeId, Direct> lastDirect = new TreeMap<>();
 
+	/** How many there have ever been. */
+	private final AtomicInteger messageListeners = new AtomicInteger();
+
 	private long queuedBytes;
 
 	private long inboxBytes;
@@ -73,6 +80,17 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	String name() {
 		return this.name;
+	}
+
+	/** Adds a listener for messages, which may keep or change the array that it gets. */
+	Subscription subscribeToMessages(BiConsumer<GossipMessage, byte[]> listener) {
+		this.messageListeners.incrementAndGet();
+		return subscribe((event) -> {
+			if (event instanceof GossipMessage message) {
+				listener.accept(message,
+						(this.messageListeners.get() > 1) ? message.payload().clone() : message.payload());
+			}
+		});
 	}
 
 	boolean isOfCache() {
@@ -255,7 +273,31 @@ final class TopicChannel extends ListenerQueue<Object> {
 		if (this.wasFull && queued() <= this.maxQueued / 2
 				&& this.queuedBytes <= this.budget.limit(MAX_QUEUED_BYTES) / 2) {
 			this.wasFull = false;
-			this.scheduler.execute(() -> this.inboxes.values().forEach(Inbox::onRoom));
+			this.scheduler.execute(this::onRoom);
+		}
+	}
+
+	/**
+	 * Inboxes with a backlog come first, because their publishers make no progress until
+	 * it shrinks, and would leave this node behind.
+	 */
+	private void onRoom() {
+		this.inboxes.values()
+			.stream()
+			.sorted(Comparator.comparing(Inbox::backlogBytes).reversed())
+			.toList()
+			.forEach(Inbox::onRoom);
+	}
+
+	/**
+	 * The node thread first reads what has arrived, because waking the listeners for each
+	 * frame of a burst would cost more than they do.
+	 */
+	@Override
+	protected void wake(Runnable wakeUp) {
+		if (this.name.startsWith(NodeTopics.RESERVED) || !this.scheduler.isNodeThread()
+				|| !this.scheduler.execute(wakeUp)) {
+			wakeUp.run();
 		}
 	}
 

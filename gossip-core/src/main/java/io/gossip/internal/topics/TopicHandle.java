@@ -132,18 +132,13 @@ final class TopicHandle<T> implements Topic<T> {
 	@Override
 	public Subscription subscribe(Consumer<? super TopicMessage<T>> listener) {
 		Objects.requireNonNull(listener, "listener");
-		return this.channel.subscribe((event) -> {
-			if (event instanceof GossipMessage message) {
-				listener.accept(new TopicMessage<>(name(), message.origin(), decode(message),
-						message.kind() == GossipMessage.Kind.DIRECT));
-			}
-		});
+		return this.channel.subscribeToMessages((message, bytes) -> listener.accept(new TopicMessage<>(name(),
+				message.origin(), decode(message, bytes), message.kind() == GossipMessage.Kind.DIRECT)));
 	}
 
-	private T decode(GossipMessage message) {
+	private T decode(GossipMessage message, byte[] bytes) {
 		try {
-			// Each listener may keep or change its array.
-			return Objects.requireNonNull(this.codec.decode(message.payload().clone()), "the codec returned null");
+			return Objects.requireNonNull(this.codec.decode(bytes), "the codec returned null");
 		}
 		catch (Throwable ex) {
 			this.channel.report(MessagesMissed.Cause.LOST, message.origin());

@@ -47,8 +47,7 @@ final class FrameAssembler {
 	/**
 	 * Reads bytes that have arrived, and passes on each frame that is now complete.
 	 * @param in the bytes, which are consumed
-	 * @param whole a buffer for frames that arrived in one piece, at least as long as the
-	 * longest frame
+	 * @param whole a buffer for complete frames, at least as long as the longest frame
 	 * @param sink receives each complete frame
 	 * @return false if a frame has an invalid length, so that the rest of the connection
 	 * cannot be read
@@ -74,21 +73,17 @@ final class FrameAssembler {
 
 	private boolean payload(ByteBuf in, byte[] whole, FrameSink sink) {
 		int length = this.header;
-		if (this.filled == 0 && in.readableBytes() >= length) {
-			in.readBytes(whole, 0, length);
+		if (in.readableBytes() >= length - this.filled) {
+			System.arraycopy(this.partial, 0, whole, 0, this.filled);
+			in.readBytes(whole, this.filled, length - this.filled);
 			next();
 			return sink.onFrame(whole, 0, length);
 		}
-		int chunk = Math.min(length - this.filled, in.readableBytes());
+		int chunk = in.readableBytes();
 		reserve(this.filled + chunk);
 		in.readBytes(this.partial, this.filled, chunk);
 		this.filled += chunk;
-		if (this.filled < length) {
-			return true;
-		}
-		byte[] frame = this.partial;
-		next();
-		return sink.onFrame(frame, 0, length);
+		return true;
 	}
 
 	private void reserve(int bytes) {

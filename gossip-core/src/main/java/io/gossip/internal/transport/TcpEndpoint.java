@@ -79,10 +79,10 @@ public final class TcpEndpoint {
 	/** What each channel may always hold, so that stalled peers hold up no other. */
 	private static final int MIN_CHANNEL_BYTES = 4 * 1024;
 
-	private static final int MAX_CHANNEL_BYTES = 64 * 1024;
+	private static final int MAX_CHANNEL_BYTES = 256 * 1024;
 
 	/** Direct messages are flushed together until this many bytes wait. */
-	private static final int BATCH_BYTES = 32 * 1024;
+	private static final int BATCH_BYTES = MAX_CHANNEL_BYTES;
 
 	/** The maximum number of connections whose peers have not sent a whole frame yet. */
 	static final int MAX_STRANGERS = 64;
@@ -416,10 +416,13 @@ public final class TcpEndpoint {
 		this.inbound.onFrame(connection.remote(), buffer, offset, length);
 	}
 
-	/** Returns how much more a channel may be given, if it holds these bytes. */
+	/**
+	 * Returns how much more a channel may be given, if it holds these bytes. Each leaves
+	 * half of what is free, so that a few stalled peers do not take all of it.
+	 */
 	int roomInChannel(int held) {
 		return Math.min(MAX_CHANNEL_BYTES - held,
-				Math.max(MIN_CHANNEL_BYTES - held, MAX_SHARED_CHANNEL_BYTES - this.channelBytes));
+				Math.max(MIN_CHANNEL_BYTES - held, (MAX_SHARED_CHANNEL_BYTES - this.channelBytes - held) / 2));
 	}
 
 	void countInChannels(int bytes) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -161,6 +162,57 @@ class PacedPublishTests {
 		this.world.run(Duration.ofSeconds(30));
 		assertThat(this.missed).isEmpty();
 		assertThat(this.heard.get(1)).hasSize(60_000).filteredOn((number) -> number >= 0).isEqualTo(numbers(45_000));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 2 })
+	void aSlowListenerLosesNothingOfTwoPublishersThatTakeTurns(int first) {
+		slowDown(1, Duration.ofMillis(400));
+		for (int turn = 0; turn < 12; turn++) {
+			Topic<String> topic = topic((turn % 2 == 0) ? first : 2 - first);
+			IntStream.range(0, (turn % 2 == 0) ? 1000 : 12_000).forEach((i) -> topic.publish(i + PADDING));
+		}
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.missed).isEmpty();
+		assertThat(this.heard.get(1)).hasSize(78_000);
+	}
+
+	@Test
+	void aBurstOnOtherTopicsDoesNotLeaveASlowListenerBehind() {
+		slowDown(1, Duration.ofMillis(700));
+		burst(0, 20_000);
+		for (int i = 0; i < 7; i++) {
+			Topic<String> other = this.world.node(0).cluster().topic("other" + i, Codec.string());
+			other.publish(" ".repeat(40_000));
+			other.publish(" ".repeat(40_000));
+			other.publish(" ".repeat(40_000));
+		}
+		burst(20_000, 70_000);
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.heard.get(1)).isEqualTo(numbers(70_000));
+	}
+
+	@Test
+	void asynchronousMessagesShareFramesAndEachStageCompletes() {
+		long packets = count(1, Counter.PACKETS_RECEIVED);
+		List<CompletableFuture<Void>> stages = IntStream.range(0, 5000)
+			.mapToObj((number) -> topic(0).publishAsync(number + PADDING).toCompletableFuture())
+			.toList();
+		this.world.run(SECOND);
+		assertThat(stages).allMatch((stage) -> stage.state() == Future.State.SUCCESS);
+		assertThat(this.heard.get(1)).isEqualTo(numbers(5000));
+		assertThat(count(1, Counter.PACKETS_RECEIVED) - packets).isLessThan(150);
+	}
+
+	@Test
+	void aListenerThatChangesItsArrayDoesNotChangeThatOfTheNext() {
+		Topic<byte[]> theirs = this.world.node(1).cluster().topic("bytes", Codec.bytes());
+		List<Byte> seen = new ArrayList<>();
+		theirs.subscribe((message) -> seen.add(message.payload()[0]++));
+		theirs.subscribe((message) -> seen.add(message.payload()[0]++));
+		this.world.node(0).cluster().topic("bytes", Codec.bytes()).publish(new byte[] { 7 });
+		this.world.run(SECOND);
+		assertThat(seen).containsExactly((byte) 7, (byte) 7);
 	}
 
 	@Test

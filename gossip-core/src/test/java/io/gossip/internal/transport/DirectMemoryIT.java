@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import javax.net.ssl.SSLContext;
+
 import io.gossip.Codec;
 import io.gossip.MessagesMissed;
 import io.gossip.NodePhase;
@@ -17,6 +19,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,17 @@ class DirectMemoryIT {
 	}
 
 	@Test
+	void aBurstWithCertificatesFitsTheDirectMemory() {
+		try (ChildProcess cluster = ChildProcess
+			.java("-XX:MaxDirectMemorySize=10M", "-XX:TieredStopAtLevel=4", WithCertificates.class.getName())
+			.start()) {
+			cluster.awaitOutput("Heard: ");
+			assertThat(cluster.output()).contains("Heard: " + WithCertificates.SUBSCRIBERS * MESSAGES)
+				.doesNotContain("OutOf");
+		}
+	}
+
+	@Test
 	void aMomentWithoutDirectMemoryBreaksNothingAndLosesNoMessage() {
 		AtomicInteger heard = new AtomicInteger();
 		try (TestNodes nodes = new TestNodes()) {
@@ -104,6 +118,31 @@ class DirectMemoryIT {
 				assertThat(heard).hasValue(20);
 			}
 		}
+	}
+
+	/** Runs a publisher and its subscribers, which even share the limit. */
+	static class WithCertificates {
+
+		private static final int SUBSCRIBERS = 5;
+
+		public static void main(String[] arguments) throws Exception {
+			TestAuthority authority = new TestAuthority("ours");
+			TestNodes nodes = new TestNodes();
+			AtomicInteger heard = new AtomicInteger();
+			List<GossipNode> all = new ArrayList<>();
+			for (int i = 0; i <= SUBSCRIBERS; i++) {
+				SSLContext context = authority.issue("n" + i);
+				all.add(nodes.started(TestNodes.patient("shop", "n" + i).sslContext(() -> context),
+						all.stream().limit(1).toArray(GossipNode[]::new)));
+				all.getLast().cluster().topic("prices", Codec.bytes()).subscribe((_) -> heard.incrementAndGet());
+			}
+			eventually("one view", () -> TestNodes.isOneView(all.toArray(GossipNode[]::new)));
+			Topic<byte[]> topic = all.getFirst().cluster().topic("prices", Codec.bytes());
+			IntStream.range(0, MESSAGES).forEach((_) -> topic.publish(new byte[20_000]));
+			eventually("all messages", () -> heard.get() == SUBSCRIBERS * MESSAGES);
+			System.out.println("Heard: " + heard);
+		}
+
 	}
 
 	/** Takes all direct memory, and publishes until a connection has run out of it. */
