@@ -42,7 +42,7 @@ public interface Topic<T> {
 	 * of more than 2 MB a second, where each message counts 100 bytes extra. Such a call
 	 * waits for a subscriber that is more than about 2 MB behind, but for at most a
 	 * second, after which that subscriber may lose messages. {@link #publishAsync} never
-	 * waits.
+	 * blocks.
 	 *
 	 * <p>
 	 * With up to 64 other members, each of them gets the message over TCP. In a larger
@@ -57,10 +57,12 @@ public interface Topic<T> {
 
 	/**
 	 * Like {@link #publish}, but without blocking, and without regard for slow
-	 * subscribers. Up to 4 MB of a topic may wait for this node, where each message
-	 * counts 400 bytes extra. Beyond that, the message is not sent and the stage fails
-	 * with a {@link GossipException.LimitReached}, so a bulk publisher must wait for
-	 * earlier stages.
+	 * subscribers. In a tight loop whose messages pile up, the stage completes up to 100
+	 * ms late, so that a caller which waits for it does not outrun those that are fast.
+	 * Up to 4 MB of a topic may wait for this node, where each message counts 400 bytes
+	 * extra. Beyond that, the message is not sent and the stage fails with a
+	 * {@link GossipException.LimitReached}, so a bulk publisher must wait for earlier
+	 * stages.
 	 * @throws IllegalArgumentException if the payload is too large
 	 */
 	CompletionStage<Void> publishAsync(T payload);

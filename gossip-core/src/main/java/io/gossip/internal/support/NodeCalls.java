@@ -81,7 +81,7 @@ public final class NodeCalls {
 
 	/**
 	 * Like {@link #callAsync(Call, Limit, int)}, for work that reaches the node thread
-	 * through a queue of its own, and waits for no other member.
+	 * through a queue of its own.
 	 * @param queue takes the result to complete, or returns false if that thread has
 	 * ended
 	 */

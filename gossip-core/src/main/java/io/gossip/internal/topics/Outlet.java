@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -49,16 +50,19 @@ final class Outlet {
 	/** Returns false if the caller has to wait for the node thread itself. */
 	boolean offer(byte[] payload) {
 		// That call throws the right exception in these cases.
-		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread() && add(payload, null);
+		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread()
+				&& add(payload, null, /* isOfLoop= */ false);
 	}
 
 	/**
 	 * Adds a message.
 	 * @param result completes on the node thread when the message is published. Without
 	 * one, the message needs credit.
-	 * @return false if that is lacking, or the node thread has ended
+	 * @param isOfLoop whether the {@link Pace} completes the result instead, if the
+	 * message joins a batch. A caller that waits for each stage is slow enough.
+	 * @return false if the credit is lacking, or the node thread has ended
 	 */
-	synchronized boolean add(byte[] payload, @Nullable CompletableFuture<Void> result) {
+	synchronized boolean add(byte[] payload, @Nullable CompletableFuture<Void> result, boolean isOfLoop) {
 		int cost = History.ENTRY_BYTES + payload.length;
 		int bytes = Envelope.LENGTH_BYTES + payload.length;
 		if ((result == null && cost > this.creditBytes) || this.scheduler.hasEnded()) {
@@ -72,10 +76,10 @@ final class Outlet {
 			this.roomBytes = MAX_BATCH_BYTES;
 		}
 		Batch batch = this.waiting.getLast();
-		batch.payloads.add(payload);
 		if (result != null) {
-			batch.results.add(result);
+			(isOfLoop && !batch.payloads.isEmpty() ? batch.loopResults : batch.results).add(result);
 		}
+		batch.payloads.add(payload);
 		batch.cost += cost;
 		this.waitingBytes += cost;
 		this.roomBytes -= bytes;
@@ -120,7 +124,8 @@ final class Outlet {
 			batch.results.forEach((result) -> result.complete(null));
 		}
 		catch (RuntimeException | Error ex) {
-			batch.results.forEach((result) -> result.completeExceptionally(ex));
+			Stream.concat(batch.results.stream(), batch.loopResults.stream())
+				.forEach((result) -> result.completeExceptionally(ex));
 			if (!(ex instanceof IllegalStateException)) {
 				throw ex;
 			}
@@ -140,6 +145,8 @@ final class Outlet {
 	static final class Batch {
 
 		final List<byte[]> payloads = new ArrayList<>();
+
+		final List<CompletableFuture<Void>> loopResults = new ArrayList<>();
 
 		private final List<CompletableFuture<Void>> results = new ArrayList<>();
 

@@ -36,6 +36,9 @@ final class Pace {
 	/** A burst is over when no loop has asked for credit for this long. */
 	private static final long BURST_GAP_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+	/** A subscriber that delays the stages of a loop for longer is ignored. */
+	private static final int MAX_STAGE_POLLS = 10;
+
 	private final String topic;
 
 	private final Scheduler scheduler;
@@ -51,11 +54,16 @@ final class Pace {
 
 	private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
+	private final List<CompletableFuture<Void>> stages = new ArrayList<>();
+
 	private final Set<Member> leftBehind = new HashSet<>();
 
 	private long bytes;
 
 	private boolean isQuestionDue;
+
+	/** The polls since all subscribers were last within the window. */
+	private int stagePolls;
 
 	private long waitingSinceNanos;
 
@@ -146,8 +154,32 @@ final class Pace {
 				? Math.clamp(this.subscribers.windowBytes() - (this.bytes - oldest.bytes), 0, MAX_WINDOW_BYTES) : 0;
 	}
 
+	/**
+	 * Completes the stages of an asynchronous loop once the subscribers are within the
+	 * window. A caller that waits for its stages would otherwise outrun even fast ones.
+	 */
+	void completeSoon(List<CompletableFuture<Void>> results) {
+		this.stages.addAll(results);
+		reviewStages();
+	}
+
+	private void reviewStages() {
+		if (this.stages.isEmpty()) {
+			return;
+		}
+		boolean isClose = isTaken(this.steps.getFirst());
+		this.stagePolls = isClose ? 0 : this.stagePolls;
+		if (isClose || this.stagePolls >= MAX_STAGE_POLLS) {
+			complete(this.stages);
+		}
+		else {
+			this.polls.request();
+		}
+	}
+
 	/** Follows news of a subscriber. */
 	void review() {
+		reviewStages();
 		if (this.waiting.isEmpty()) {
 			return;
 		}
@@ -167,6 +199,11 @@ final class Pace {
 	}
 
 	private void poll() {
+		if (!this.stages.isEmpty()) {
+			this.stagePolls++;
+			this.subscribers.lacking(this.steps.getFirst()).forEach(this.subscribers::ask);
+			reviewStages();
+		}
 		if (this.waiting.isEmpty()) {
 			return;
 		}
@@ -175,8 +212,9 @@ final class Pace {
 		if (waitedNanos >= POLL_NANOS && !slow.isEmpty() && this.heldNanos < MAX_WAIT_NANOS) {
 			this.heldNanos = Math.max(this.heldNanos + POLL_NANOS, waitedNanos);
 			if (this.heldNanos >= MAX_WAIT_NANOS) {
-				LOGGER.warn("A loop that publishes on topic '{}' has waited a second for {}, which does not take the"
-						+ " messages as fast. Check the listeners there, or use publishAsync, which never waits",
+				LOGGER.warn(
+						"A loop that publishes on topic '{}' has waited a second for {}, which does not take the"
+								+ " messages as fast. Check the listeners and the load there",
 						this.topic, String.join(", ", slow.stream().map(Member::name).toList()));
 			}
 		}
@@ -192,8 +230,13 @@ final class Pace {
 	/** Lets the waiting calls return, whose messages have been published. */
 	void release(int creditBytes) {
 		this.outlet.setCredit(creditBytes);
-		this.waiting.forEach((call) -> call.complete(null));
-		this.waiting.clear();
+		complete(this.waiting);
+		complete(this.stages);
+	}
+
+	private static void complete(List<CompletableFuture<Void>> calls) {
+		calls.forEach((call) -> call.complete(null));
+		calls.clear();
 	}
 
 	/**

@@ -74,9 +74,12 @@ final class TopicHandle<T> implements Topic<T> {
 	public CompletionStage<Void> publishAsync(T payload) {
 		byte[] bytes = encode(payload);
 		Outlet own = this.outlet;
-		return (own != null)
-				? this.node.calls.enqueue((result) -> own.add(bytes, result), this.limit, CALL_BYTES + bytes.length)
-				: callAsync(publication(bytes), bytes);
+		if (own == null) {
+			return callAsync(publication(bytes), bytes);
+		}
+		boolean isLoop = this.node.loops.count(bytes.length);
+		return this.node.calls.enqueue((result) -> own.add(bytes, result, isLoop), this.limit,
+				CALL_BYTES + bytes.length);
 	}
 
 	private CompletionStage<Void> callAsync(NodeCalls.Call<Void> call, byte[] bytes) {

@@ -204,6 +204,35 @@ class PacedPublishTests {
 		assertThat(count(1, Counter.PACKETS_RECEIVED) - packets).isLessThan(150);
 	}
 
+	/** Publishes in groups of 500, each after the stages of the last. */
+	private Duration publishAsyncInGroups(int count) {
+		Duration before = this.world.now();
+		for (int first = 0; first < count; first += 500) {
+			CompletableFuture<Void> all = CompletableFuture.allOf(IntStream.range(first, first + 500)
+				.mapToObj((number) -> topic(0).publishAsync(number + PADDING).toCompletableFuture())
+				.toArray(CompletableFuture<?>[]::new));
+			while (!all.isDone()) {
+				this.world.run(Duration.ofNanos(100_000));
+			}
+		}
+		return this.world.now().minus(before);
+	}
+
+	@Test
+	void anAsynchronousLoopThatWaitsForItsStagesDoesNotOutrunAFastListener() {
+		slowDown(1, Duration.ofMillis(10));
+		publishAsyncInGroups(100_000);
+		this.world.run(Duration.ofSeconds(10));
+		assertThat(this.missed).isEmpty();
+		assertThat(this.heard.get(1)).hasSize(100_000);
+	}
+
+	@Test
+	void aHungListenerDelaysTheStagesOfAnAsynchronousLoopOnlyOnceAndBriefly() {
+		hang(1, true);
+		assertThat(publishAsyncInGroups(100_000)).isLessThan(Duration.ofMillis(200));
+	}
+
 	@Test
 	void aListenerThatChangesItsArrayDoesNotChangeThatOfTheNext() {
 		Topic<byte[]> theirs = this.world.node(1).cluster().topic("bytes", Codec.bytes());

@@ -69,7 +69,8 @@ class MessagingBenchmark {
 	@Test
 	void compare() {
 		System.out.println("| | blocking, per second | asynchronous, per second | lost | a lone message | a"
-				+ " first message to 16 | blocking, with 10, 1,000, 10,000 and 50,000 bytes |");
+				+ " first message to 16 | blocking, with 10, 1,000, 10,000 and 50,000 bytes, and"
+				+ " asynchronous with 1,000 |");
 		System.out.println("|---|---|---|---|---|---|---|");
 		BenchmarkJvm.ofThisLibrary(MessagingBenchmark.class).forEach(System.out::println);
 		BenchmarkJvm.rows(ChildProcess.classPath(), MessagingBenchmark.class, "Hazelcast").forEach(System.out::println);
@@ -161,13 +162,17 @@ class MessagingBenchmark {
 		return String.format(Locale.ROOT, "%.1f ms", warm[MEMBERS] / 1e6);
 	}
 
-	private String rates(Members members) throws InterruptedException {
-		Consumer<byte[]> blocking = members.publishers.get(0);
+	private static Consumer<byte[]> paced(Members members) {
 		Semaphore window = new Semaphore(WINDOW);
-		Consumer<byte[]> paced = (message) -> {
+		return (message) -> {
 			window.acquireUninterruptibly();
 			members.asynchronous.apply(message).whenComplete((result, failure) -> window.release());
 		};
+	}
+
+	private String rates(Members members) throws InterruptedException {
+		Consumer<byte[]> blocking = members.publishers.get(0);
+		Consumer<byte[]> paced = paced(members);
 		burst(blocking, BURST, SUBSCRIBERS);
 		burst(paced, 3 * BURST, SUBSCRIBERS);
 		this.heard.set(0);
@@ -180,18 +185,23 @@ class MessagingBenchmark {
 				lone[LONE_MESSAGES / 2] / 1e6);
 	}
 
-	/** A burst has at most 50 MB, and the first of each size is a warm-up. */
+	/** A burst has at most 50 MB, and the first five of each size are a warm-up. */
 	private String ratesBySize(Members members) throws InterruptedException {
 		StringJoiner rates = new StringJoiner(" / ");
 		for (int size : SIZES) {
-			this.bytes = size;
-			int messages = Math.min(BURST, 50_000_000 / size);
-			burst(members.publishers.get(0), messages, SUBSCRIBERS);
-			long[] nanos = sorted(BURSTS, members.publishers.get(0), messages);
-			rates.add(String.format(Locale.ROOT, "%,.0f", 1e9 * messages / nanos[BURSTS / 2]));
+			rates.add(rate(members.publishers.getFirst(), size));
 		}
+		rates.add(rate(paced(members), 1000));
 		members.close.run();
 		return rates.toString();
+	}
+
+	private String rate(Consumer<byte[]> publisher, int size) throws InterruptedException {
+		this.bytes = size;
+		int messages = Math.min(BURST, 50_000_000 / size);
+		sorted(BURSTS, publisher, messages);
+		long[] nanos = sorted(BURSTS, publisher, messages);
+		return String.format(Locale.ROOT, "%,.0f", 1e9 * messages / nanos[BURSTS / 2]);
 	}
 
 	/** Returns the median, and in parentheses the best burst. */
