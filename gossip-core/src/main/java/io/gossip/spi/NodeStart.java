@@ -41,9 +41,31 @@ public interface NodeStart {
 	/**
 	 * Waits until the node has the cluster's values, or until the join timeout has passed
 	 * since its start. That needs the join and, unless a running instance of the same
-	 * service has sent them, a read of the database in which they are saved.
+	 * service has sent them, a read of the database in which they are saved. A database
+	 * that refuses the read ends the wait too.
 	 */
 	void awaitValues();
+
+	/** Like {@link #awaitValues()}, but without waiting for the join. */
+	void awaitValueTable();
+
+	/**
+	 * Returns why the node has not read its table of values, or null if it has, if it has
+	 * no table, or if a running instance of its service has sent the values instead.
+	 */
+	@Nullable UnreadTable unreadTable();
+
+	/**
+	 * Reads an {@linkplain #unreadTable() unread table} once more, and waits up to five
+	 * seconds for the values, from there or from another instance.
+	 */
+	void retryValueTable();
+
+	/**
+	 * Tries for three seconds to read the table of values, without starting the node.
+	 * @return true also if there is no table
+	 */
+	boolean isValueTableReadable();
 
 	/**
 	 * Says that values can be changed at any time. If the running node saves them in a
@@ -57,5 +79,14 @@ public interface NodeStart {
 	 * has even created its topics.
 	 */
 	void setEventsHeld(boolean isHeld);
+
+	/**
+	 * A table of values that could not be read.
+	 *
+	 * @param problem what the last attempt has met
+	 * @param isDenied whether the database answers, and refuses the statement
+	 */
+	record UnreadTable(String problem, boolean isDenied) {
+	}
 
 }

@@ -1,6 +1,8 @@
 package io.gossip.internal.runtime;
 
 import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the questions about the start of a node from its latest run. */
 record RuntimeStart(NodeRuntime runtime) implements NodeStart {
+
+	private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
 	@Override
 	public void beforeStart(Runnable guard) {
@@ -46,11 +50,39 @@ record RuntimeStart(NodeRuntime runtime) implements NodeStart {
 
 	@Override
 	public void awaitValues() {
+		await((run) -> run.arrival.expectAnswer(/* needsJoin= */ true), this::restOfJoinTimeout);
+	}
+
+	@Override
+	public void awaitValueTable() {
+		await((run) -> run.arrival.expectAnswer(/* needsJoin= */ false), this::restOfJoinTimeout);
+	}
+
+	@Override
+	public void retryValueTable() {
+		await((run) -> {
+			scheduler().execute(run.arrival::retry);
+			return run.arrival.expect();
+		}, (_) -> RETRY_TIMEOUT);
+	}
+
+	private void await(Function<NodeRun, Future<Void>> values, Function<NodeRun, Duration> timeout) {
 		NodeRun run = this.runtime.lastRun();
 		if (run != null && !scheduler().isNodeThread()) {
-			scheduler().awaitQuietly(run.arrival.expect(), restOfJoinTimeout(run));
+			scheduler().awaitQuietly(values.apply(run), timeout.apply(run));
 			this.runtime.components.values().awaitDerivations();
 		}
+	}
+
+	@Override
+	public @Nullable UnreadTable unreadTable() {
+		NodeRun run = this.runtime.activeRun();
+		return (run != null) ? run.arrival.unreadTable() : null;
+	}
+
+	@Override
+	public boolean isValueTableReadable() {
+		return this.runtime.components.valueSites().isTableReadable(this.runtime.config(), scheduler());
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package io.gossip.internal.state;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -7,6 +8,8 @@ import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.spi.NodeStart.UnreadTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when one run has the cluster's values. That needs the join and, unless a
@@ -22,6 +25,11 @@ public final class ValueArrival {
 	private final StandIn standIn;
 
 	private final CompletableFuture<Void> known = new CompletableFuture<>();
+
+	/** Completes when the table has been read or replaced, or has refused. */
+	private final CompletableFuture<Void> answered = new CompletableFuture<>();
+
+	private final CompletableFuture<Void> joined = new CompletableFuture<>();
 
 	private volatile boolean isAwaited;
 
@@ -53,11 +61,18 @@ public final class ValueArrival {
 			this.isTableUnread = false;
 			this.node.publishMetadata();
 		}
-		// A refusal ends the wait, because it would not end by itself.
-		boolean awaitsTable = this.isTableUnread && (table == null || table.refusals() == 0);
-		if (!this.known.isDone() && this.node.phase() != NodePhase.JOINING
-				&& (this.node.phase() != NodePhase.JOINED || !awaitsTable)) {
-			this.known.complete(null);
+		if (this.known.isDone()) {
+			return;
+		}
+		NodePhase phase = this.node.phase();
+		if (phase != NodePhase.JOINING && (phase != NodePhase.JOINED || !this.isTableUnread)) {
+			close();
+		}
+		else if (phase == NodePhase.JOINED) {
+			this.joined.complete(null);
+		}
+		if (!this.isTableUnread || (table != null && table.refusals() > 0)) {
+			this.answered.complete(null);
 		}
 	}
 
@@ -75,13 +90,37 @@ public final class ValueArrival {
 		return this.known;
 	}
 
+	/**
+	 * Completes like {@link #expect()}, but also when the table refuses. A start must go
+	 * on then, because its own migration may be what grants the permission.
+	 * @param needsJoin false to wait for the table alone
+	 */
+	public CompletableFuture<Void> expectAnswer(boolean needsJoin) {
+		this.isAwaited = true;
+		return needsJoin ? CompletableFuture.allOf(this.joined, this.answered) : this.answered;
+	}
+
+	/** Returns why the table is unread, or null. Any thread may call this method. */
+	public @Nullable UnreadTable unreadTable() {
+		ValueSaver table = this.saved.table();
+		return (this.isTableUnread && table != null) ? new UnreadTable(table.problem(), table.refusals() > 0) : null;
+	}
+
+	/** Reads the table again at once, or after the attempt that is under way. */
+	public void retry() {
+		ValueSaver table = this.saved.table();
+		if (this.isTableUnread && table != null) {
+			var _ = table.saveNow();
+		}
+	}
+
 	public boolean isAwaited() {
 		return this.isAwaited;
 	}
 
-	/** Ends all waits, because the run is over. */
+	/** Ends all waits, because the values have arrived or the run is over. */
 	public void close() {
-		this.known.complete(null);
+		List.of(this.joined, this.answered, this.known).forEach((wait) -> wait.complete(null));
 	}
 
 	/** What the arrival of the values needs from a run. */

@@ -2,6 +2,7 @@ package io.gossip.internal.state;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -25,7 +26,7 @@ final class ValueSaver {
 	private static final Duration EXCHANGE_TIMEOUT = Duration.ofSeconds(5);
 
 	/** How long the start waits for a database, which is then read in the background. */
-	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(3);
+	static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(3);
 
 	/** Stands for the revision of a store that lacks something. */
 	private static final int UNSAVED = -1;
@@ -60,7 +61,9 @@ final class ValueSaver {
 	private boolean isRequired;
 
 	/** How many exchanges in a row the store has refused. */
-	private int refusals;
+	private volatile int refusals;
+
+	private volatile @Nullable String lastProblem;
 
 	private boolean isRead;
 
@@ -81,8 +84,14 @@ final class ValueSaver {
 		return this.isRead;
 	}
 
+	/** Any thread may call this method. */
 	int refusals() {
 		return this.refusals;
+	}
+
+	/** Returns why the store has not been read. Any thread may call this method. */
+	String problem() {
+		return Objects.requireNonNullElse(this.lastProblem, "it has not answered");
 	}
 
 	/**
@@ -185,6 +194,7 @@ final class ValueSaver {
 		if (!this.isClosed) {
 			cancelTimer();
 			this.isRead = result.isRead;
+			this.lastProblem = result.problem;
 			this.refusals = result.isRefused ? this.refusals + 1 : 0;
 			String problem = problemOf(result, this.isComparing);
 			this.savedRevision = (problem == null) ? revision : UNSAVED;

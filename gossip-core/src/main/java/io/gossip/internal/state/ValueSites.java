@@ -8,12 +8,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
 import io.gossip.internal.state.Takeover.Rule;
+import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.spi.ValueStore;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,27 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 		catch (IOException ex) {
 			return false;
 		}
+	}
+
+	/**
+	 * Returns false if there is a table, and a read fails or takes longer than at a
+	 * start.
+	 */
+	public boolean isTableReadable(GossipConfig config, Scheduler scheduler) {
+		ValueStore table = this.database;
+		if (table == null || config.get(Settings.VALUES_STORE) != ValueStorage.JDBC) {
+			return true;
+		}
+		CompletableFuture<Boolean> read = CompletableFuture.supplyAsync(() -> {
+			try {
+				var _ = table.read();
+				return true;
+			}
+			catch (IOException | RuntimeException ex) {
+				return false;
+			}
+		}, scheduler::executeInBackground);
+		return scheduler.awaitQuietly(read, ValueSaver.FIRST_READ_TIMEOUT) && read.join();
 	}
 
 	Map<StoreKind, ValueStore> open(GossipConfig config, Warnings warnings) {

@@ -114,8 +114,16 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	ValuesBeforeTraffic gossipValuesBeforeTraffic(NodeStarter starter) {
-		return new ValuesBeforeTraffic(starter);
+	ColdStartCheck gossipColdStartCheck(GossipNode node, NodeStarter starter, GossipProperties properties,
+			Environment environment) {
+		return new ColdStartCheck(node, starter, properties, environment);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	ValuesBeforeTraffic gossipValuesBeforeTraffic(NodeStarter starter, ColdStartCheck check) {
+		return new ValuesBeforeTraffic(starter, check);
 	}
 
 	@Bean

@@ -27,20 +27,17 @@ final class OnDemandValues implements ClusterValues {
 
 	@Override
 	public Optional<String> get(String key) {
-		this.starter.startForValues();
-		return this.values.get(key);
+		return this.starter.readValues(key, () -> this.values.get(key));
 	}
 
 	@Override
 	public SortedMap<String, String> all() {
-		this.starter.startForValues();
-		return this.values.all();
+		return this.starter.readValues(this, this.values::all);
 	}
 
 	@Override
 	public SortedMap<String, ClusterValue> entries() {
-		this.starter.startForValues();
-		return this.values.entries();
+		return this.starter.readValues(this, this.values::entries);
 	}
 
 	@Override

@@ -58,7 +58,7 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	}
 
 	private @Nullable String findHarmOfBeingAlone() {
-		if (hasJobs()) {
+		if (hasJobs(this.node)) {
 			return "It has scheduled jobs, and every replica would run all of them.";
 		}
 		if (hasSharedCaches()) {
@@ -116,15 +116,15 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	}
 
 	private boolean needsItsCluster() {
-		return hasJobs() || hasSharedCaches();
+		return hasJobs(this.node) || hasSharedCaches();
 	}
 
 	private boolean hasSharedCaches() {
 		return this.node.services().libraryMetadata().containsKey(ServiceMetadata.CACHES);
 	}
 
-	private boolean hasJobs() {
-		return this.node.config().get(Settings.OWNERSHIP_ENABLED) && !this.node.diagnostics().jobs().isEmpty();
+	static boolean hasJobs(GossipNode node) {
+		return node.config().get(Settings.OWNERSHIP_ENABLED) && !node.diagnostics().jobs().isEmpty();
 	}
 
 	@Override

@@ -11,12 +11,14 @@ import org.springframework.core.Ordered;
  * calls the runners after the first of these events, and accepts traffic after the
  * second. Doing so with the defaults could undo a kill switch.
  */
-record ValuesBeforeTraffic(NodeStarter starter) implements ApplicationListener<SpringApplicationEvent>, Ordered {
+record ValuesBeforeTraffic(NodeStarter starter,
+		ColdStartCheck check) implements ApplicationListener<SpringApplicationEvent>, Ordered {
 
 	@Override
 	public void onApplicationEvent(SpringApplicationEvent event) {
 		if (event instanceof ApplicationStartedEvent || event instanceof ApplicationReadyEvent) {
 			this.starter.awaitExpectedValues();
+			this.check.check();
 		}
 		if (event instanceof ApplicationReadyEvent) {
 			this.starter.onReady();

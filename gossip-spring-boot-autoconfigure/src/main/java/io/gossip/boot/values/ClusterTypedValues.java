@@ -67,10 +67,8 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 		Binding<T> shared = (Binding<T>) binding;
 		shared.follow();
 		this.starter.expectValues();
-		return () -> {
-			this.starter.startForValues();
-			return shared.settings();
-		};
+		Supplier<T> settings = shared::settings;
+		return () -> this.starter.readValues(shared, settings);
 	}
 
 	/**

@@ -122,7 +122,7 @@ class BareApplicationIT {
 					"gossipGaugesBean", "gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues",
 					"gossipJobsBean", "gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay",
 					"gossipLoneReplicaWarning", "gossipInitialRegistration", "gossipValuesBeforeTraffic",
-					"gossipJdbcValues");
+					"gossipJdbcValues", "gossipColdStartCheck");
 		}
 	}
 

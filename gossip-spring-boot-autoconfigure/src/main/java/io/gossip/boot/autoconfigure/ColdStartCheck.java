@@ -1,0 +1,117 @@
+package io.gossip.boot.autoconfigure;
+
+import io.gossip.NodePhase;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeStart;
+import io.gossip.spi.NodeStart.UnreadTable;
+
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+
+/**
+ * Fails the start of a deployed instance that cannot do its work without the table of
+ * values. It decides when all beans exist, so that migrations have run, and before the
+ * web server and message listeners start. {@link ValuesBeforeTraffic} repeats the check,
+ * because a runner may be the first to use a flag or a job.
+ */
+final class ColdStartCheck implements SmartLifecycle {
+
+	private static final String GRANT = "Let its database user work with the table: GRANT SELECT, INSERT, UPDATE,"
+			+ " DELETE ON gossip_values TO that user.";
+
+	private static final String OPT_OUT = " If you prefer the defaults to an outage, set"
+			+ " gossip.values.start-with-defaults=true.";
+
+	private final GossipNode node;
+
+	private final NodeStart start;
+
+	private final NodeStarter starter;
+
+	private final boolean startsWithDefaults;
+
+	private final Environment environment;
+
+	private volatile boolean hasStarted;
+
+	ColdStartCheck(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
+		this.node = node;
+		this.start = node.services().start();
+		this.starter = starter;
+		this.startsWithDefaults = properties.values().startWithDefaults();
+		this.environment = environment;
+	}
+
+	@Override
+	public int getPhase() {
+		return GossipLifecycle.LEAVE_PHASE + 2;
+	}
+
+	@Override
+	public void start() {
+		this.hasStarted = true;
+		boolean isChecked = needsFlags() && Deployment.isCertain(this.environment);
+		// Only the running node can tell whether another instance stands in.
+		if (isChecked && (this.node.phase() != NodePhase.STOPPED || !this.start.isValueTableReadable())) {
+			this.starter.startOnDemand();
+			check();
+		}
+		if (this.starter.earlyReads.close() && isChecked) {
+			throw fail("A bean has read a feature flag while the table gossip_values could not be read, and has got"
+					+ " the default. The flag's value has arrived since, so that bean could undo a kill switch.",
+					"Start the instance again, and read flags when you need them instead of in a constructor."
+							+ OPT_OUT);
+		}
+	}
+
+	/** Throws if flags would have their defaults, or jobs would wait for ever. */
+	void check() {
+		UnreadTable table = this.start.unreadTable();
+		if (table == null || !(lacksFlags() || isDeniedForJobs(table)) || !Deployment.isCertain(this.environment)) {
+			return;
+		}
+		this.start.awaitValues();
+		this.start.retryValueTable();
+		table = this.start.unreadTable();
+		if (table != null && isDeniedForJobs(table)) {
+			throw fail("This instance has scheduled jobs, but may not read the table gossip_values: " + table.problem()
+					+ ". It would never run them, because it cannot tell which are paused.", GRANT);
+		}
+		if (table != null && lacksFlags()) {
+			throw fail(
+					"This instance uses feature flags, but cannot read the table gossip_values: " + table.problem()
+							+ ". No other instance has sent their values, and the defaults could undo a kill switch.",
+					(table.isDenied() ? GRANT : "Check the database and the credentials, and start it again.")
+							+ OPT_OUT);
+		}
+	}
+
+	private boolean needsFlags() {
+		return this.starter.expectsValues() && !this.startsWithDefaults;
+	}
+
+	private boolean lacksFlags() {
+		return needsFlags() && !this.starter.earlyReads.hasValues();
+	}
+
+	private boolean isDeniedForJobs(UnreadTable table) {
+		return table.isDenied() && StrayInstanceCheck.hasJobs(this.node);
+	}
+
+	private MissingRequirementException fail(String problem, String action) {
+		this.starter.endStart();
+		this.node.halt();
+		return new MissingRequirementException(problem, action);
+	}
+
+	/** Stays true, because a context that is started again keeps its values. */
+	@Override
+	public boolean isRunning() {
+		return this.hasStarted;
+	}
+
+	@Override
+	public void stop() {
+	}
+
+}
