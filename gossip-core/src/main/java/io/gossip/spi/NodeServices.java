@@ -19,7 +19,6 @@ import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
-import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
@@ -150,7 +149,7 @@ public interface NodeServices {
 	 * Changes the library's entries, as {@link GossipCluster#updateMetadata} changes the
 	 * application's labels.
 	 * @throws IllegalArgumentException if a key lacks the {@link ServiceMetadata#PREFIX}
-	 * @throws GossipException.LimitReached if the entries exceed about 4 KB
+	 * @throws io.gossip.GossipException.LimitReached if the entries exceed about 4 KB
 	 */
 	void updateLibraryMetadata(Consumer<Map<String, String>> change);
 

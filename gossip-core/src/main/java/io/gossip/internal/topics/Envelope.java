@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentNanos when it was sent, by the sender's clock
  * @param content the payload, which may be a part of the received array
  */
+@SuppressWarnings("ByteBufferBackingArray") // each buffer wraps a whole array
 record Envelope(Kind kind, int startId, long number, long sentNanos, ByteBuffer content) {
 
 	static final int HEADER_BYTES = 21;

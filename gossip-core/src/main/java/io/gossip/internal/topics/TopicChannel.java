@@ -234,7 +234,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	synchronized boolean deliverDirect(Member sender, byte[] payload, Runnable receipt) {
 		boolean isBudgetSpent = this.budget.limit(MAX_QUEUED_BYTES) == MessageBudget.MIN_SHARE_BYTES;
 		if (this.receipts.size() >= this.maxQueued
-				|| this.queuedBytes >= 2 * (isBudgetSpent ? MessageBudget.MIN_SHARE_BYTES : MAX_QUEUED_BYTES)) {
+				|| this.queuedBytes >= 2L * (isBudgetSpent ? MessageBudget.MIN_SHARE_BYTES : MAX_QUEUED_BYTES)) {
 			return false;
 		}
 		if (hasRoom() && this.receipts.isEmpty()) {
@@ -284,7 +284,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	private void onRoom() {
 		this.inboxes.values()
 			.stream()
-			.sorted(Comparator.comparing(Inbox::backlogBytes).reversed())
+			.sorted(Comparator.comparingInt(Inbox::backlogBytes).reversed())
 			.toList()
 			.forEach(Inbox::onRoom);
 	}

@@ -22,6 +22,7 @@ public final class Terminal {
 	 * Returns whether standard error is a terminal. Linux can tell this directly. On
 	 * other systems the JDK is asked, which only checks standard input and output.
 	 */
+	@SuppressWarnings("SystemConsoleNull") // Java 25 returns null without a terminal
 	public static boolean isStandardError() {
 		try {
 			return isTerminal(Files.readSymbolicLink(STANDARD_ERROR).toString());
