@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
@@ -44,6 +45,8 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 
 	private static final boolean JCACHE = ClassUtils.isPresent("javax.cache.Cache",
 			CacheSetupCheck.class.getClassLoader());
+
+	private static final String ACL_CACHE = "org.springframework.security.acls.domain.SpringCacheBasedAclCache";
 
 	private static final String NO_MANAGER = "there is no CacheManager bean in this context. Add"
 			+ " spring-boot-starter-cache and @EnableCaching, or list the cache only in the parent or child context"
@@ -84,12 +87,35 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 						+ this.decorator.candidates() + ". A cache on a server, such as Redis, must not be listed");
 			}
 		}
+		refusePlainAclCaches();
 		CacheAnnotations annotations = new CacheAnnotations(this.beans, this.decorator, this.caches, this.properties);
 		annotations.check(aspects);
 		if (this.hasPeers && named.isEmpty() && hasPlainResolver(aspects)) {
 			annotations.refuseForgotten(managers.getFirst());
 		}
 		reportCaches(annotations.unlisted());
+	}
+
+	/**
+	 * Spring Security evicts an ACL only if it finds it in the local cache. A subclass is
+	 * trusted to know better.
+	 */
+	private void refusePlainAclCaches() {
+		if (!this.hasPeers || !ClassUtils.isPresent(ACL_CACHE, this.beans.getBeanClassLoader())) {
+			return;
+		}
+		Class<?> plain = ClassUtils.resolveClassName(ACL_CACHE, this.beans.getBeanClassLoader());
+		Class<?> declared = ClassUtils.resolveClassName("org.springframework.security.acls.model.AclCache",
+				plain.getClassLoader());
+		for (Object acls : this.beans.getBeansOfType(declared).values()) {
+			if (acls.getClass() == plain
+					&& new DirectFieldAccessor(acls).getPropertyValue("cache") instanceof Cache cache
+					&& AfterCompletion.unwrap(cache) instanceof SharedCache) {
+				throw unshareable(cache.getName(), "Spring Security's SpringCacheBasedAclCache uses it, with which a"
+						+ " deleted ACL would go on granting access on the other instances. Replace that bean with the"
+						+ " subclass SharedAclCache from the guide on cache invalidation");
+			}
+		}
 	}
 
 	/** Any other resolver may take a cache from anywhere, or under another name. */
