@@ -1,11 +1,13 @@
 package io.gossip.internal.state;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.gossip.NodeId;
@@ -13,6 +15,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
 import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.text.Names;
 import io.gossip.spi.ValueStore;
@@ -81,21 +84,48 @@ final class HomeFiles {
 		if (all().stream().noneMatch(ValueFile::exists)) {
 			mentionOtherKeys();
 		}
+		else {
+			warnOfNewerFiles();
+		}
 		return Takeover.of(Takeover.of(this.own, this.predecessors, Takeover.Rule.KEEP, this.warnings),
 				List.of(this.unclaimed), Takeover.Rule.ADOPT, this.warnings);
 	}
 
 	private void mentionOtherKeys() {
-		String[] others = this.directory.toFile()
-			.list((folder, name) -> name.startsWith(this.base + "-") && name.endsWith(".values"));
-		if (others != null && others.length > 0) {
+		List<String> others = filesOfOtherKeys().map(File::getName).toList();
+		if (!others.isEmpty()) {
 			LOGGER.warn(
 					"This node does not read the cluster values in {} in {}, because they were saved with another"
 							+ " key or without one. If they belong to this environment, stop the"
 							+ " node, and rename that file to {}",
-					Stream.of(others).sorted().collect(Collectors.joining(" or ")), this.directory,
-					this.own.path().getFileName());
+					String.join(" or ", others), this.directory, this.own.path().getFileName());
 		}
+	}
+
+	/** Such a file is never written, because it may belong to another environment. */
+	private void warnOfNewerFiles() {
+		long ownMillis = all().stream().mapToLong((file) -> file.path().toFile().lastModified()).max().orElse(0);
+		filesOfOtherKeys().filter((other) -> other.lastModified() > ownMillis && differsFromOwn(other))
+			.forEach((other) -> this.warnings.raise(Warning.STATE_UNUSABLE, other.toString(),
+					"This node may use outdated cluster values, because " + other
+							+ " was saved later than its own file,"
+							+ " with another key or without one. If that file belongs to this environment, as after a"
+							+ " rollback of the key, stop the node and copy it to " + this.own.path().getFileName()));
+	}
+
+	private boolean differsFromOwn(File other) {
+		try {
+			return Files.mismatch(other.toPath(), this.own.path()) >= 0;
+		}
+		catch (IOException ex) {
+			return true;
+		}
+	}
+
+	private Stream<File> filesOfOtherKeys() {
+		File[] files = this.directory.toFile()
+			.listFiles((_, name) -> name.startsWith(this.base + "-") && name.endsWith(".values"));
+		return (files != null) ? Stream.of(files).sorted() : Stream.empty();
 	}
 
 }

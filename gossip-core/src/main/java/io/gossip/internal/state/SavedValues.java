@@ -54,7 +54,8 @@ public final class SavedValues {
 
 	private static final String CHOICES = "Set gossip.values.store=jdbc, or put gossip.node.state-directory on a"
 			+ " persistent volume. If another service saves the values, or they need"
-			+ " not last, set gossip.values.store=memory.";
+			+ " not last, set gossip.values.store=memory. A service with rare jobs needs a store of its own, for"
+			+ " their last runs.";
 
 	private static final String NOT_LASTING = "This instance saves the cluster values only in the file system of its"
 			+ " container, so they are lost when all instances are replaced. " + CHOICES;

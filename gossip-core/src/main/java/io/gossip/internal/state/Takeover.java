@@ -1,10 +1,12 @@
 package io.gossip.internal.state;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.Warning;
@@ -69,8 +71,30 @@ final class Takeover implements ValueStore {
 			this.isIgnored = this.rule == Rule.IGNORE
 					|| (this.rule == Rule.IF_EMPTY && !stored.entries().stream().allMatch(Values::isRun));
 			this.taken = this.isIgnored ? List.of() : List.copyOf(this.files).stream().map(this::take).toList();
+			if (this.isIgnored) {
+				this.files.stream().filter((file) -> differs(file, stored)).forEach(this::warnOfIgnored);
+			}
 		}
 		return this.taken.stream().reduce(stored, Saved::and);
+	}
+
+	private static boolean differs(ValueFile file, Saved stored) {
+		try {
+			return !stored.entries()
+				.stream()
+				.map(ByteBuffer::wrap)
+				.collect(Collectors.toSet())
+				.containsAll(file.read().entries().stream().map(ByteBuffer::wrap).toList());
+		}
+		catch (IOException ex) {
+			return true;
+		}
+	}
+
+	private void warnOfIgnored(ValueFile file) {
+		this.warnings.raise(Warning.STATE_UNUSABLE, file.toString(),
+				"The flags or the pauses of jobs in " + file + " differ from those in " + this.store
+						+ ", which are used instead. Check them, and set again those" + " that should still apply.");
 	}
 
 	private Saved take(ValueFile file) {

@@ -35,23 +35,26 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 
 	public static final ValueSites NONE = new ValueSites(null, null, null, "", true);
 
+	private static final List<String> TEMPORARY = List.of("overlay", "fuse.fuse-overlayfs", "tmpfs", "ramfs");
+
 	/**
 	 * Returns whether a node saves its values only in a place that a container would take
-	 * with it: the home, or a state directory in an overlay file system. Comparing with
-	 * the file system of the root would also find that of a virtual machine.
+	 * with it: the home, or a state directory in an overlay file system or in memory.
+	 * Comparing with the file system of the root would also find that of a virtual
+	 * machine.
 	 */
 	public boolean isLocal(GossipConfig config) {
 		return config.get(Settings.VALUES_STORE) == ValueStorage.FILE
-				&& (this.stateDirectory == null || isInOverlay(this.stateDirectory.toAbsolutePath()));
+				&& (this.stateDirectory == null || isTemporary(this.stateDirectory.toAbsolutePath()));
 	}
 
-	private static boolean isInOverlay(Path path) {
+	private static boolean isTemporary(Path path) {
 		Path parent = path.getParent();
 		if (parent != null && !Files.exists(path)) {
-			return isInOverlay(parent);
+			return isTemporary(parent);
 		}
 		try {
-			return Files.getFileStore(path).type().equals("overlay");
+			return TEMPORARY.contains(Files.getFileStore(path).type());
 		}
 		catch (IOException ex) {
 			return false;

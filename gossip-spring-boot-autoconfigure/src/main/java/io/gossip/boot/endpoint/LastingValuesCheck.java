@@ -24,14 +24,17 @@ final class LastingValuesCheck {
 		}
 		starter.acceptValueChanges();
 		if (Deployment.isCertain(environment) && node.savesValuesLocally()) {
-			throw new InvalidSettingException(Settings.VALUES_STORE.name(), "'file' " + node.config()
-				.find(Settings.STATE_DIRECTORY)
-				.map((directory) -> "with the state directory " + directory + " in the container's own file system")
-				.orElse("without a state directory"),
+			throw new InvalidSettingException(Settings.VALUES_STORE.name(),
+					"'file' " + node.config()
+						.find(Settings.STATE_DIRECTORY)
+						.map((directory) -> "with the state directory " + directory
+								+ " in the container's own file system or in memory")
+						.orElse("without a state directory"),
 					"must name a place that outlasts this container, because the endpoint gossipvalues accepts changes."
 							+ " Set gossip.values.store=jdbc to save them in the database, or put"
 							+ " gossip.node.state-directory on a persistent volume. If another service saves the"
-							+ " values, or they need not last, set gossip.values.store=memory");
+							+ " values, or they need not last, set gossip.values.store=memory. A service with rare"
+							+ " jobs needs a store of its own, for their last runs");
 		}
 	}
 

@@ -99,6 +99,9 @@ final class ValueTable implements ValueStore {
 	private boolean tryUpdate(Connection connection, Function<List<byte[]>, Merged> merge) throws SQLException {
 		Map<String, Row> rows = rows(connection);
 		Merged merged = merge.apply(entriesOf(rows));
+		if (!merged.entries().keySet().stream().map(this::idOf).allMatch(rows::containsKey)) {
+			requireUniqueIndex(connection);
+		}
 		long now = JdbcTable.now(connection);
 		boolean isComplete = true;
 		for (Map.Entry<String, byte[]> wanted : merged.entries().entrySet()) {
@@ -121,6 +124,25 @@ final class ValueTable implements ValueStore {
 			}
 		}
 		return isComplete;
+	}
+
+	/**
+	 * {@code pg_restore} adds the keys after all rows. Ours would be there twice by then,
+	 * which ends the restore before the application's tables have their keys.
+	 */
+	private static void requireUniqueIndex(Connection connection) throws SQLException {
+		if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+			return;
+		}
+		try (PreparedStatement statement = JdbcTable.statement(connection,
+				"SELECT 1 FROM pg_class c WHERE c.oid = 'gossip_values'::regclass AND c.relkind IN ('r', 'p')"
+						+ " AND NOT EXISTS (SELECT 1 FROM pg_index i WHERE i.indrelid = c.oid AND i.indisunique)");
+				ResultSet result = statement.executeQuery()) {
+			if (result.next()) {
+				throw new SQLException("The table has no primary key. Unless a restore is about to add it, run"
+						+ " ALTER TABLE gossip_values ADD PRIMARY KEY (id)");
+			}
+		}
 	}
 
 	private boolean insert(Connection connection, String id, String entry, long now) throws SQLException {
