@@ -202,6 +202,7 @@ public final class JdbcTable {
 
 		/** Messages name the exception of the driver or the pool. */
 		@Override
+		@SuppressWarnings("OverrideThrowableToString")
 		public String toString() {
 			return String.valueOf(getCause());
 		}

@@ -84,19 +84,18 @@ final class MeterReading implements DoubleSupplier {
 
 		private void add(Meter meter) {
 			this.functionCounters += (meter instanceof FunctionCounter) ? 1 : 0;
-			if (meter instanceof Timer timer) {
-				add(Statistic.COUNT, (double) timer.count());
-				add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));
-			}
-			else if (meter instanceof FunctionTimer timer) {
-				add(Statistic.COUNT, timer.count());
-				add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));
-			}
-			else if (meter instanceof TimeGauge gauge) {
-				add(Statistic.VALUE, gauge.value(TimeUnit.SECONDS));
-			}
-			else {
-				meter.measure().forEach((measurement) -> add(measurement.getStatistic(), measurement.getValue()));
+			switch (meter) {
+				case Timer timer -> {
+					add(Statistic.COUNT, (double) timer.count());
+					add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));
+				}
+				case FunctionTimer timer -> {
+					add(Statistic.COUNT, timer.count());
+					add(Statistic.TOTAL_TIME, timer.totalTime(TimeUnit.SECONDS));
+				}
+				case TimeGauge gauge -> add(Statistic.VALUE, gauge.value(TimeUnit.SECONDS));
+				default ->
+					meter.measure().forEach((measurement) -> add(measurement.getStatistic(), measurement.getValue()));
 			}
 		}
 
