@@ -94,8 +94,10 @@ public interface NodeServices {
 	 * for it to be saved.
 	 * @param value the new value, or null to remove it
 	 * @param user who has asked for the change, if that is known
+	 * @param spellings the keys that mean the same and have a value, beginning with the
+	 * one that applies. All but {@code key} are removed in the same step.
 	 */
-	ValueChange changeValue(String key, @Nullable String value, @Nullable String user);
+	ValueChange changeValue(String key, @Nullable String value, @Nullable String user, String... spellings);
 
 	/**
 	 * Like {@link ClusterJobs#schedule}, for a job whose status shows its cron

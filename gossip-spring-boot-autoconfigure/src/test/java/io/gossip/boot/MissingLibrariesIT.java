@@ -4,7 +4,9 @@ import java.io.File;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,6 +14,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.ports.ActuatorPaths;
 import io.gossip.testing.ChildProcess;
+import jakarta.validation.constraints.Max;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -47,6 +50,17 @@ class MissingLibrariesIT {
 			.contains("Measures latencies: true");
 	}
 
+	@Test
+	void aConstraintThatNoProviderChecksCausesAWarningAndRefusesChanges() {
+		assertThat(runWithout("hibernate-validator-.*", Rollout.class, "--server.port=0", "--server.address=127.0.0.1",
+				"--management.endpoints.web.exposure.include=gossipvalues",
+				"--management.endpoint.gossipvalues.access=unrestricted"))
+			.containsPattern(
+					"WARN .* take any value for \\[rollout.limits, rollout.percent].*spring-boot-starter-validation")
+			.containsPattern("percent: 400 .*spring-boot-starter-validation")
+			.contains("limits.a: 400", "free: 204", "Saved: 250");
+	}
+
 	/** A WAR need not contain that module. */
 	@Test
 	void theEndpointsAreFoundWithoutSpringBootsWebServerModule() {
@@ -60,6 +74,31 @@ class MissingLibrariesIT {
 				"--server.port=0", "--server.address=127.0.0.1", "--management.server.port=0",
 				"--management.server.address=127.0.0.1", "--management.server.base-path=/ops"))
 			.contains("Status of /ops/actuator: 200");
+	}
+
+	@EnableAutoConfiguration
+	static class Rollout {
+
+		public static void main(String[] arguments) throws Exception {
+			try (ConfigurableApplicationContext context = SpringApplication.run(Rollout.class, arguments)) {
+				Supplier<Settings> settings = context.getBean(TypedValues.class).bind("rollout", Settings.class);
+				String url = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port")
+						+ "/actuator/gossipvalues/rollout.";
+				for (String key : List.of("percent", "limits.a", "free")) {
+					HttpResponse<String> answer = TestNode.HTTP.send(HttpRequest.newBuilder(URI.create(url + key))
+						.header("Content-Type", "application/json")
+						.POST(HttpRequest.BodyPublishers.ofString("{\"value\": \"250\"}"))
+						.build(), HttpResponse.BodyHandlers.ofString());
+					System.out.println(key + ": " + answer.statusCode() + " " + answer.body());
+				}
+				TestNode.cluster(context).values().put("rollout.percent", "250");
+				System.out.println("Saved: " + settings.get().percent());
+			}
+		}
+
+		record Settings(@Max(100) int percent, Map<String, @Max(50) Integer> limits, int free) {
+		}
+
 	}
 
 	@EnableAutoConfiguration

@@ -108,8 +108,8 @@ public final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
-	public ValueChange changeValue(String key, @Nullable String value, @Nullable String user) {
-		return this.node.values().change(key, value, user);
+	public ValueChange changeValue(String key, @Nullable String value, @Nullable String user, String... spellings) {
+		return this.node.values().change(key, value, user, List.of(spellings));
 	}
 
 	@Override

@@ -4,9 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +21,7 @@ import java.util.function.Consumer;
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
+import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.Subscription;
@@ -149,7 +153,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 	 * Changes one of the {@link #pauses()}, and returns why that may not last, or null.
 	 */
 	public @Nullable String changePause(String id, String value, @Nullable String user) {
-		return save(Values.PAUSE_PREFIX + id, value, user).unsaved();
+		return save(Values.PAUSE_PREFIX + id, value, user, List.of()).unsaved();
 	}
 
 	private static void log(ClusterValueChanged change) {
@@ -235,19 +239,43 @@ public final class NodeValues implements ClusterValues, RunListener {
 	}
 
 	/** See {@link NodeServices#changeValue}. */
-	public ValueChange change(String key, @Nullable String value, @Nullable String user) {
+	public ValueChange change(String key, @Nullable String value, @Nullable String user, List<String> spellings) {
 		check(key, value);
-		return save(key, value, user);
+		return save(key, value, user, spellings);
 	}
 
-	private ValueChange save(String key, @Nullable String value, @Nullable String user) {
-		Written written = this.calls.call(
-				(result) -> result.complete(new Written(get(key).orElse(null), this.node.putValue(key, value, user))));
+	private ValueChange save(String key, @Nullable String value, @Nullable String user, List<String> spellings) {
+		Written written = this.calls.call((result) -> result.complete(replace(key, value, user, spellings)));
 		boolean isDone = this.scheduler.awaitQuietly(written.unsaved, SAVE_TIMEOUT);
 		awaitDerivations();
 		return new ValueChange(written.previous,
 				isDone ? written.unsaved.join().orElse(null) : "The save has not finished within "
 						+ SAVE_TIMEOUT.toSeconds() + " s. It goes on, and health reports if it fails.");
+	}
+
+	/**
+	 * The new value comes first and the spelling that applies last, so that neither the
+	 * default nor an overridden value applies in between.
+	 */
+	private Written replace(String key, @Nullable String value, @Nullable String user, List<String> spellings) {
+		String previous = get(spellings.isEmpty() ? key : spellings.getFirst()).orElse(null);
+		SequencedSet<String> keys = new LinkedHashSet<>(spellings.reversed());
+		if (value != null || !keys.contains(key)) {
+			keys.addFirst(key);
+		}
+		String first = keys.removeFirst();
+		CompletableFuture<Optional<String>> unsaved = this.node.putValue(first, value, user);
+		try {
+			for (String other : keys) {
+				// The last save includes all earlier changes.
+				unsaved = this.node.putValue(other, null, user);
+			}
+		}
+		catch (GossipException | IllegalStateException ex) {
+			throw new GossipException("The change of '" + key + "' may still take effect, but another spelling of that"
+					+ " key remains. Repeat the request. " + ex.getMessage(), ex);
+		}
+		return new Written(previous, unsaved);
 	}
 
 	private NodeCalls.Call<Void> write(String key, @Nullable String value) {

@@ -230,11 +230,19 @@ class LateTableTests {
 	}
 
 	@Test
-	void aRefusalEndsTheWait() {
+	void aPausedJobDoesNotRunWhileTheTableRefusesAndTheOthersBeginAfterTheGrant() {
+		pauseAndStop();
 		this.database.failure = new ValueStore.Refusal("permission denied", new IOException());
 		GossipNode node = startWithJob(null);
-		assertThat(this.runs).isNotEmpty();
-		assertThat(warningsOf(node)).singleElement().asString().contains("cannot read", "permission denied");
+		List<Instant> others = new ArrayList<>();
+		node.cluster().jobs().scheduleAtFixedRate("other", Duration.ofSeconds(10), others::add);
+		this.database.run(MINUTE);
+		assertThat(warningsOf(node)).anyMatch((warning) -> warning.matches(".*cannot read.*permission denied.*"));
+		assertThat(others).isEmpty();
+		this.database.failure = null;
+		this.database.run(MINUTE);
+		assertThat(others).isNotEmpty();
+		assertThat(this.runs).isEmpty();
 	}
 
 }

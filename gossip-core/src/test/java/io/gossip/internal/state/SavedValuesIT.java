@@ -3,6 +3,7 @@ package io.gossip.internal.state;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -277,6 +278,52 @@ class SavedValuesIT {
 		save(rolledBack, "mail", "off");
 		standalone(rotating).close();
 		assertThat(valuesOf(standalone(withKey(TestKeys.OTHER_KEY)))).containsOnlyKeys("sms", "mail");
+	}
+
+	/** Two writes can have the same time in a file system. */
+	private void ageTheFilesInTheHome() throws IOException {
+		for (Path file : filesIn(this.home.resolve(".gossip"))) {
+			Files.setLastModifiedTime(file,
+					FileTime.from(Files.getLastModifiedTime(file).toInstant().minusSeconds(60)));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aRollbackOfTheKeyWarnsOnlyIfTheOtherKeyHasLaterChanges(boolean isChanged) throws IOException {
+		save(standalone(withKey(TestKeys.KEY)), "sms", "on");
+		this.nodes.close();
+		ageTheFilesInTheHome();
+		try (GossipNode rotated = standalone(withKey(TestKeys.OTHER_KEY).set(Settings.PREVIOUS_KEY, TestKeys.KEY))) {
+			if (isChanged) {
+				save(rotated, "sms", "off");
+			}
+		}
+		try (GossipNode current = standalone(withKey(TestKeys.OTHER_KEY))) {
+			assertThat(warningsOf(current)).isEmpty();
+		}
+		try (GossipNode rolledBack = standalone(withKey(TestKeys.KEY))) {
+			assertThat(warningsOf(rolledBack)).hasSize(isChanged ? 1 : 0).allMatch((text) -> text.contains("outdated"));
+		}
+		assertThat(valuesOf(standalone(withKey(TestKeys.OTHER_KEY)))).containsEntry("sms", isChanged ? "off" : "on");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	@SuppressWarnings("try") // one node stops early
+	void anIgnoredFileInTheHomeCausesAWarningOnlyIfItDiffersFromTheStore(boolean hasPause) {
+		try (GossipNode moved = start(inDirectory()); GossipNode staying = start(unnamed(), moved)) {
+			save(moved, "sms", "off");
+			eventually("the value arrives", () -> !valuesOf(staying).isEmpty());
+			moved.close();
+			if (hasPause) {
+				staying.cluster().jobs().scheduleAtFixedRate("job", Duration.ofSeconds(60), (_) -> {
+				});
+				staying.services().setJobPaused("job", true, null);
+			}
+		}
+		assertThat(warningsOf(start(inDirectory()))).hasSize(hasPause ? 1 : 0)
+			.allMatch((text) -> text.contains("differ from those in"));
 	}
 
 	@Test

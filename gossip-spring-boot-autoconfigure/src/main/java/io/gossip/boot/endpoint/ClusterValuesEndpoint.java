@@ -1,8 +1,6 @@
 package io.gossip.boot.endpoint;
 
 import java.security.Principal;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,20 +109,6 @@ class ClusterValuesEndpoint {
 		return (this.records != null) ? this.records.findSpellings(key) : List.of();
 	}
 
-	/**
-	 * Returns the keys to write. The new value comes first and the spelling that applies
-	 * last, so that neither the default nor an overridden value applies in between.
-	 */
-	private static List<String> writesFor(String key, @Nullable String value, List<String> spellings) {
-		List<String> keys = new ArrayList<>(spellings);
-		if (value != null || !keys.contains(key)) {
-			keys.remove(key);
-			keys.add(key);
-		}
-		Collections.reverse(keys);
-		return keys;
-	}
-
 	private WebEndpointResponse<Object> change(SecurityContext context, String[] path, @Nullable String givenKey,
 			@Nullable String value, boolean isChecked) {
 		String key = keyOf(path, givenKey);
@@ -135,52 +119,34 @@ class ClusterValuesEndpoint {
 		Principal principal = context.getPrincipal();
 		String user = (principal != null) ? principal.getName() : null;
 		String who = Objects.requireNonNullElse(user, "anonymous");
-		List<ValueChange> changes = new ArrayList<>();
-		String previous = null;
+		ValueChange change;
 		try {
 			Answers.requireJoined(this.node);
 			List<String> spellings = spellingsOf(key);
 			Optional<String> mistake = (isChecked && value != null && this.records != null)
 					? this.records.findMistake(key, value, spellings) : Optional.empty();
 			if (mistake.isPresent()) {
-				return Answers.badRequest(mistake.get() + ". To store it all the same, add \"force\": true");
+				return Answers.badRequest(mistake.get());
 			}
-			for (String each : writesFor(key, value, spellings)) {
-				ValueChange change = this.node.services().changeValue(each, each.equals(key) ? value : null, user);
-				changes.add(change);
-				if (spellings.isEmpty() || each.equals(spellings.getFirst())) {
-					previous = change.previous();
-				}
-			}
+			change = this.node.services().changeValue(key, value, user, spellings.toArray(String[]::new));
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
-			Runnable audit = () -> {
+			return Answers.failure(ex, Map.of(), () -> {
 				LOGGER.info("The user '{}' has asked to change the cluster value '{}' through the endpoint,"
 						+ " which the node has not confirmed", who, key);
 				audit(who, key, value, null);
-			};
-			if (changes.isEmpty()) {
-				return Answers.failure(ex, Map.of(), audit);
-			}
-			audit.run();
-			return Answers.of(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, Map.of(),
-					"The change of '" + key
-							+ "' may still take effect, but another spelling of that key remains. Repeat the request. "
-							+ ex.getMessage());
+			});
 		}
 		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", who, key);
-		audit(who, key, value, previous);
-		if (value == null && changes.stream().allMatch((change) -> change.previous() == null)) {
+		audit(who, key, value, change.previous());
+		if (value == null && change.previous() == null) {
 			return Answers.of(WebEndpointResponse.STATUS_NOT_FOUND, Map.of(), "The key '" + key
 					+ "' had no value on this instance, so nothing was rolled back. Look it up in the list of all"
 					+ " values");
 		}
-		return changes.stream()
-			.map(ValueChange::unsaved)
-			.filter(Objects::nonNull)
-			.findFirst()
-			.map((unsaved) -> Answers.of(Answers.STATUS_ACCEPTED, Map.of(), unsaved))
-			.orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT));
+		String unsaved = change.unsaved();
+		return (unsaved != null) ? Answers.of(Answers.STATUS_ACCEPTED, Map.of(), unsaved)
+				: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 	}
 
 	private void audit(String user, String key, @Nullable String value, @Nullable String previous) {

@@ -1,6 +1,7 @@
 package io.gossip.boot.values;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +47,13 @@ final class Binding<T extends Record> {
 		this.binder = binder;
 		this.retries = this.services.newTaskQueue();
 		this.state = new State<>(Map.of(), Map.of(), Map.of(), binder.bind(Map.of()));
+		Set<?> unchecked = this.state.bound.unchecked();
+		if (!unchecked.isEmpty()) {
+			this.services.warn("constraints " + binder,
+					"The settings " + binder + " take any value for " + unchecked
+							+ ", because there is no provider of Bean Validation to check the constraints. "
+							+ Constraints.REMEDY + ".");
+		}
 	}
 
 	T settings() {
@@ -95,21 +103,45 @@ final class Binding<T extends Record> {
 	Preview preview(String key, String value, List<String> replaced) {
 		State<T> current = this.state;
 		if (!this.binder.covers(key)) {
-			return new Preview(null, false, effective().keySet());
+			return new Preview(null, false, false, effective().keySet());
+		}
+		Optional<String> objection = this.binder.findObjection(key, current.accepted);
+		if (objection.isPresent()) {
+			return Preview.ofUsed(objection.get());
 		}
 		Map<String, String> candidate = new TreeMap<>(current.accepted);
 		replaced.forEach(candidate::remove);
 		candidate.put(key, value);
+		String cannot = "The settings " + this.binder + " cannot take " + key + "='" + value + "': ";
 		try {
 			RecordBinder.Bound<T> bound = this.binder.bind(candidate);
-			return new Preview(null, bound.used().contains(key), this.binder.keysOf(bound).keySet());
+			// A map may have one entry under two names, such as 7 and 07.
+			String displaced = current.bound.used()
+				.stream()
+				.filter((other) -> candidate.containsKey(other) && !bound.used().contains(other)
+						&& !ValueSource.nameOf(key).isAncestorOf(ValueSource.nameOf(other)))
+				.map((other) -> cannot + "'" + other + "' would lose its effect" + ClusterTypedValues.FORCE)
+				.min(Comparator.naturalOrder())
+				.orElse(null);
+			return new Preview(displaced, bound.used().contains(key),
+					!bound.used().contains(key) && isMeant(key, value), this.binder.keysOf(bound).keySet());
 		}
 		catch (RuntimeException ex) {
-			boolean isRefused = Fault.isOfKeyAlone(ex, key)
-					|| (replaced.stream().anyMatch(this::uses) && !isValidWithWaitingKeys(key, value, replaced));
-			return new Preview(isRefused
-					? "The settings " + this.binder + " cannot take " + key + "='" + value + "': " + Fault.reasonOf(ex)
-					: null, true, Set.of());
+			if (Fault.isOfKeyAlone(ex, key)) {
+				return Preview.ofUsed(cannot + Fault.reasonOf(ex) + ClusterTypedValues.FORCE);
+			}
+			return Preview.ofUsed(isValidWithWaitingKeys(key, value, replaced) ? null
+					: cannot + Fault.reasonOf(ex).replaceFirst("\\.$", "")
+							+ ". Of keys that are valid only together, all but the last need \"force\": true");
+		}
+	}
+
+	private boolean isMeant(String key, String value) {
+		try {
+			return this.binder.bind(Map.of(key, value)).used().contains(key);
+		}
+		catch (RuntimeException ex) {
+			return true;
 		}
 	}
 
@@ -230,11 +262,17 @@ final class Binding<T extends Record> {
 	/**
 	 * What a change would do.
 	 *
-	 * @param problem why it is invalid whatever the other keys are, or null
+	 * @param problem why it would not have its effect and no other, or null
 	 * @param isUsed whether its key is one of the settings
+	 * @param isMeant whether they would use that key if no other took precedence
 	 * @param keys the keys that the settings would have
 	 */
-	record Preview(@Nullable String problem, boolean isUsed, Set<String> keys) {
+	record Preview(@Nullable String problem, boolean isUsed, boolean isMeant, Set<String> keys) {
+
+		static Preview ofUsed(@Nullable String problem) {
+			return new Preview(problem, true, true, Set.of());
+		}
+
 	}
 
 	/**

@@ -36,6 +36,8 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 	/** Spring Cloud is optional, so its event is known only by name. */
 	private static final String REFRESH = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
+	static final String FORCE = ". To store it all the same, add \"force\": true";
+
 	private final GossipNode node;
 
 	private final NodeStarter starter;
@@ -99,7 +101,8 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 	}
 
 	/**
-	 * Returns why a change is most likely a mistake, judging by the bound records.
+	 * Returns why a change is most likely a mistake, judging by the bound records, and
+	 * what to do.
 	 * @param replaced the {@linkplain #findSpellings spellings} that the change replaces
 	 */
 	public Optional<String> findMistake(String key, String value, List<String> replaced) {
@@ -110,7 +113,8 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 		if (previews.stream().anyMatch(Binding.Preview::isUsed)) {
 			return previews.stream().map(Binding.Preview::problem).filter(Objects::nonNull).sorted().findFirst();
 		}
-		if (this.node.cluster().values().get(key).isPresent()) {
+		if (this.node.cluster().values().get(key).isPresent()
+				&& previews.stream().noneMatch(Binding.Preview::isMeant)) {
 			return Optional.empty();
 		}
 		Set<String> known = new TreeSet<>();
@@ -125,7 +129,7 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 			.map((sentence) -> ". " + sentence)
 			.collect(Collectors.joining());
 		return (intended.isEmpty() && keys.isEmpty()) ? Optional.empty()
-				: Optional.of("The key '" + key + "' would have no effect on this instance" + intended + keys);
+				: Optional.of("The key '" + key + "' would have no effect on this instance" + intended + keys + FORCE);
 	}
 
 	/** Returns the keys of all bound records. */

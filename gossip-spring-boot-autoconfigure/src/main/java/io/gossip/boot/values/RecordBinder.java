@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 import io.gossip.boot.values.ValueSource.Literal;
@@ -36,9 +37,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.io.Resource;
-import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.validation.Validator;
-import org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean;
 
 /** Creates a record from cluster values, which are only data, and the environment. */
 final class RecordBinder<T extends Record> {
@@ -46,9 +46,6 @@ final class RecordBinder<T extends Record> {
 	/** With these types, whoever can set a value could load code or read files. */
 	private static final List<Class<?>> FORBIDDEN = List.of(Class.class, Resource.class, File.class, Path.class,
 			URL.class, InputStream.class, Reader.class);
-
-	private static final boolean VALIDATION = ClassUtils.isPresent("jakarta.validation.Validation",
-			RecordBinder.class.getClassLoader());
 
 	private final ConfigurableEnvironment environment;
 
@@ -65,7 +62,7 @@ final class RecordBinder<T extends Record> {
 		this.prefix = ConfigurationPropertyName.of(prefix);
 		this.prefixLetters = Spelling.lettersOf(prefix);
 		this.type = type;
-		this.validators = VALIDATION ? new Validator[] { BeanValidation.validator() } : new Validator[0];
+		this.validators = Constraints.validators();
 	}
 
 	/** Returns whether a key begins with the prefix, however it is spelled. */
@@ -96,7 +93,7 @@ final class RecordBinder<T extends Record> {
 							+ "', because it does not fit that type or another key takes precedence"));
 			}
 		}
-		return new Bound<>(settings, handler.used, ineffective);
+		return new Bound<>(settings, handler.used, ineffective, handler.unchecked);
 	}
 
 	private T bind(DataOnly handler) {
@@ -115,6 +112,59 @@ final class RecordBinder<T extends Record> {
 	 * @param valid values that the record accepts
 	 */
 	Optional<Predicate<String>> spellingsOf(String key, Map<String, String> valid) {
+		DataOnly handler = tryWith(key, valid);
+		ConfigurationPropertyName name = ValueSource.nameOf(key);
+		return handler.names.contains(name) ? Optional.of((other) -> handler.source.isSpellingOf(other, name))
+				: Optional.empty();
+	}
+
+	/**
+	 * Returns why a key should not be set to any value, if the record has it.
+	 * @param valid values that the record accepts
+	 */
+	Optional<String> findObjection(String key, Map<String, String> valid) {
+		DataOnly handler = tryWith(key, valid);
+		ConfigurationPropertyName name = ValueSource.nameOf(key);
+		return handler.lists.stream()
+			.filter((list) -> list.isAncestorOf(name))
+			.flatMap((list) -> describeDefault(list, handler.source, valid).stream())
+			.findFirst()
+			.or(() -> Optional
+				.of("The settings " + this + " have a constraint on '" + key + "' that cannot be checked without a"
+						+ " provider of Bean Validation. " + Constraints.REMEDY + ClusterTypedValues.FORCE)
+				.filter((_) -> handler.names.contains(name)
+						&& handler.unchecked.stream().anyMatch((each) -> handler.source.isAtOrBelow(key, each))));
+	}
+
+	/**
+	 * Spring takes a whole list from one source, so one element would replace them all.
+	 */
+	private Optional<String> describeDefault(ConfigurationPropertyName list, ValueSource source,
+			Map<String, String> valid) {
+		Map<String, String> others = new TreeMap<>(valid);
+		others.keySet().removeIf((key) -> source.isAtOrBelow(key, list));
+		SortedMap<String, @Nullable String> defaults;
+		try {
+			defaults = keysOf(bind(others));
+		}
+		catch (RuntimeException ex) {
+			// The record requires the list, so it has no default.
+			return Optional.empty();
+		}
+		defaults.entrySet()
+			.removeIf((entry) -> !source.isAtOrBelow(entry.getKey(), list)
+					|| (source.isSpellingOf(entry.getKey(), list) && !StringUtils.hasLength(entry.getValue())));
+		if (defaults.isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional
+			.of("The list '" + list + "' has a default, of which a key with an index would discard all other elements. "
+					+ (source.isSpellingOf(defaults.firstKey(), list)
+							? "Set '" + list + "' to all its elements, as in \"a,b\""
+							: "To change one of several records, declare a map instead of the list"));
+	}
+
+	private DataOnly tryWith(String key, Map<String, String> valid) {
 		Map<String, String> values = new TreeMap<>(valid);
 		values.putIfAbsent(key, "");
 		DataOnly handler = new DataOnly(new ValueSource(values));
@@ -124,9 +174,7 @@ final class RecordBinder<T extends Record> {
 		catch (RuntimeException ex) {
 			// The binder meets the key before it can reject the empty text.
 		}
-		ConfigurationPropertyName name = ValueSource.nameOf(key);
-		return handler.names.contains(name) ? Optional.of((other) -> handler.source.isSpellingOf(other, name))
-				: Optional.empty();
+		return handler;
 	}
 
 	private static boolean isMeantFor(String key, ConfigurationPropertyName component) {
@@ -146,8 +194,10 @@ final class RecordBinder<T extends Record> {
 	 * @param used the keys whose values have become part of it
 	 * @param ineffective the keys that were meant for a component but have not changed
 	 * it, with an explanation
+	 * @param unchecked the names with constraints, if there is no provider to check them
 	 */
-	record Bound<T extends Record>(T settings, Set<String> used, Map<String, String> ineffective) {
+	record Bound<T extends Record>(T settings, Set<String> used, Map<String, String> ineffective,
+			Set<ConfigurationPropertyName> unchecked) {
 	}
 
 	/** Validates, keeps cluster values from forbidden types, and freezes collections. */
@@ -160,6 +210,11 @@ final class RecordBinder<T extends Record> {
 
 		/** The names that the binder has met, at any depth. */
 		private final Set<ConfigurationPropertyName> names = new HashSet<>();
+
+		/** Those of the names that are lists, the outer ones first. */
+		private final List<ConfigurationPropertyName> lists = new ArrayList<>();
+
+		private final Set<ConfigurationPropertyName> unchecked = new TreeSet<>();
 
 		private DataOnly(ValueSource source) {
 			super(new ValidationBindHandler(RecordBinder.this.validators));
@@ -176,9 +231,14 @@ final class RecordBinder<T extends Record> {
 			}
 			if (Map.class.isAssignableFrom(target.getType().toClass())) {
 				Class<?> values = target.getType().asMap().getGeneric(1).toClass();
-				this.source.expectMap(name, RecordKeys.isPlain(values) && !Collection.class.isAssignableFrom(values)
-						&& !Map.class.isAssignableFrom(values));
+				this.source.expectMap(name, target.getType().asMap().getGeneric(0).toClass(), RecordKeys.isPlain(values)
+						&& !Collection.class.isAssignableFrom(values) && !Map.class.isAssignableFrom(values));
 			}
+			Class<?> type = target.getType().toClass();
+			if (Collection.class.isAssignableFrom(type) || type.isArray()) {
+				this.lists.add(name);
+			}
+			this.unchecked.addAll(Constraints.findUnchecked(name, type));
 			this.names.add(name);
 			return super.onStart(name, target, context);
 		}
@@ -215,21 +275,6 @@ final class RecordBinder<T extends Record> {
 				return Collections.unmodifiableSet(set);
 			}
 			return (declared == Map.class && bound instanceof Map<?, ?> map) ? Collections.unmodifiableMap(map) : bound;
-		}
-
-	}
-
-	/** This class is loaded only if the Bean Validation API is present. */
-	private static final class BeanValidation {
-
-		private static final OptionalValidatorFactoryBean VALIDATOR = new OptionalValidatorFactoryBean();
-
-		static {
-			VALIDATOR.afterPropertiesSet();
-		}
-
-		static Validator validator() {
-			return VALIDATOR;
 		}
 
 	}

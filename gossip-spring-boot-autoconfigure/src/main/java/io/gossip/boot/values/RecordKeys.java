@@ -56,7 +56,7 @@ final class RecordKeys {
 			add(key, Object.class, optional.orElse(null), depth);
 		}
 		else if (value instanceof Map<?, ?> map && !map.isEmpty()) {
-			map.forEach((name, entry) -> add(key + "." + Formats.settingValue(name), Object.class, entry, depth + 1));
+			map.forEach((name, entry) -> add(key + elementOf(name, entry), Object.class, entry, depth + 1));
 		}
 		else if (value instanceof Collection<?> || (value != null && type.isArray())) {
 			addAll(key, (value instanceof Collection<?> all) ? all.toArray() : ObjectUtils.toObjectArray(value), depth);
@@ -72,6 +72,14 @@ final class RecordKeys {
 			addFields(key, type, null, depth);
 			this.absent.remove(type);
 		}
+	}
+
+	/** Only a map of single values takes the whole rest of a key as its own. */
+	private static String elementOf(Object name, @Nullable Object entry) {
+		String text = Formats.settingValue(name);
+		boolean isSingle = entry == null
+				|| (isPlain(entry.getClass()) && !(entry instanceof Map || entry instanceof Collection));
+		return (text.contains(".") && !isSingle) ? "[" + text + "]" : "." + text;
 	}
 
 	private void addAll(String key, @Nullable Object[] elements, int depth) {
@@ -94,7 +102,7 @@ final class RecordKeys {
 						&& field.trySetAccessible());
 	}
 
-	private static String nameOf(Field field) {
+	static String nameOf(Field field) {
 		Name name = field.getAnnotation(Name.class);
 		return DataObjectPropertyName.toDashedForm((name != null) ? name.value() : field.getName());
 	}

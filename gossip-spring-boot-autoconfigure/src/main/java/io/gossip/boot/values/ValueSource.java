@@ -41,6 +41,9 @@ final class ValueSource implements IterableConfigurationPropertySource {
 	/** The maps that the binder has met, and whether their keys may contain dots. */
 	private final Map<ConfigurationPropertyName, Boolean> maps = new HashMap<>();
 
+	/** Those of the maps whose keys are constants, which have several spellings. */
+	private final Set<ConfigurationPropertyName> enumMaps = new HashSet<>();
+
 	ValueSource(Map<String, String> values) {
 		new TreeMap<>(values).forEach((key, text) -> {
 			ConfigurationPropertyName name = nameOf(key);
@@ -61,34 +64,55 @@ final class ValueSource implements IterableConfigurationPropertySource {
 	}
 
 	/** Takes note of a map, before its entries are bound. */
-	void expectMap(ConfigurationPropertyName name, boolean hasPlainValues) {
+	void expectMap(ConfigurationPropertyName name, Class<?> keys, boolean hasPlainValues) {
 		this.maps.put(name, hasPlainValues);
+		Object[] constants = keys.getEnumConstants();
+		if (constants != null && Stream.of(constants)
+			.map((each) -> Spelling.lettersOf(((Enum<?>) each).name()))
+			.distinct()
+			.count() == constants.length) {
+			this.enumMaps.add(name);
+		}
 	}
 
 	@Override
 	public @Nullable ConfigurationProperty getConfigurationProperty(ConfigurationPropertyName name) {
+		// The spelling of a constant by which the binder has found its entry comes first.
+		Literal found = find(name, Set.of());
+		found = (found != null) ? found : find(name, this.enumMaps);
+		return (found != null) ? new ConfigurationProperty(name, found, null) : null;
+	}
+
+	private @Nullable Literal find(ConfigurationPropertyName name, Set<ConfigurationPropertyName> relaxedMaps) {
 		Literal found = null;
 		for (Literal literal : this.spellings.getOrDefault(name, List.of())) {
 			// Of several spellings, the canonical one wins.
-			if (hasSameMapKeys(literal.name, name) && (found == null || literal.key.equals(name.toString()))) {
+			if (hasSameMapKeys(literal.name, name, relaxedMaps)
+					&& (found == null || literal.key.equals(name.toString()))) {
 				found = literal;
 			}
 		}
-		return (found != null) ? new ConfigurationProperty(name, found, null) : null;
+		return found;
 	}
 
 	/** Returns whether a key is a spelling of a name that the binder has met. */
 	boolean isSpellingOf(String key, ConfigurationPropertyName name) {
-		ConfigurationPropertyName spelled = nameOf(key);
-		return spelled.equals(name) && hasSameMapKeys(spelled, name);
+		return isAtOrBelow(key, name) && nameOf(key).getNumberOfElements() == name.getNumberOfElements();
 	}
 
-	private boolean hasSameMapKeys(ConfigurationPropertyName one, ConfigurationPropertyName other) {
+	/** Returns whether a key begins with a spelling of a name that the binder has met. */
+	boolean isAtOrBelow(String key, ConfigurationPropertyName name) {
+		ConfigurationPropertyName start = nameOf(key).chop(name.getNumberOfElements());
+		return start.equals(name) && hasSameMapKeys(start, name, this.enumMaps);
+	}
+
+	private boolean hasSameMapKeys(ConfigurationPropertyName one, ConfigurationPropertyName other,
+			Set<ConfigurationPropertyName> relaxedMaps) {
 		boolean isInPlainMap = false;
 		for (int i = 1; i < one.getNumberOfElements() && !this.maps.isEmpty(); i++) {
 			Boolean hasPlainValues = this.maps.get(other.chop(i));
 			isInPlainMap |= Boolean.TRUE.equals(hasPlainValues);
-			if ((hasPlainValues != null || isInPlainMap)
+			if ((hasPlainValues != null || isInPlainMap) && !relaxedMaps.contains(other.chop(i))
 					&& !one.getElement(i, Form.ORIGINAL).equals(other.getElement(i, Form.ORIGINAL))) {
 				return false;
 			}

@@ -140,7 +140,7 @@ final class ValueTable implements ValueStore {
 				ResultSet result = statement.executeQuery()) {
 			if (result.next()) {
 				throw new SQLException("The table has no primary key. Unless a restore is about to add it, run"
-						+ " ALTER TABLE gossip_values ADD PRIMARY KEY (id)");
+						+ " ALTER TABLE gossip_values ADD PRIMARY KEY (cluster_name, id)");
 			}
 		}
 	}

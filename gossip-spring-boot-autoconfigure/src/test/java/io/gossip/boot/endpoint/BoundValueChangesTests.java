@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -27,12 +30,27 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 /** The endpoint answers with 204 only if a change does what the operator expects. */
 class BoundValueChangesTests {
+
+	private static final String[] SHOP = { "--shop.blocked=aa,bb,cc", "--shop.steps[0].count=1",
+			"--shop.steps[1].count=2", "--shop.tenants.acme.tags=a,b", "--shop.tenants[acme.com].count=3",
+			"--shop.tiers.silver.count=4" };
+
+	/** Each is the listed name of a setting, followed by its other spellings. */
+	private static final List<String> KEYS = List.of("limit LIMIT", "limt", "blocked", "blocked[0]", "blocked[3]",
+			"codes[0]", "free", "free[0] FREE[0]", "free[1]", "steps[0].count", "steps[2].count",
+			"later[0].count later[0].COUNT", "later[1].count", "later[0].cuont", "later[0].tags[0]",
+			"first.count First.Count", "first.tags", "tenants.acme.count", "tenants.Acme.count", "tenants.acme.tags[0]",
+			"tenants[acme.com].count", "enabled.gold-plus enabled.GOLD_PLUS enabled[GOLD_PLUS]",
+			"enabled.silver enabled.SILVER", "tiers.gold-plus.count tiers.GOLD_PLUS.count",
+			"tiers.gold-plus.tags tiers.goldplus.tags tiers.GOLD_PLUS.tags", "tiers.silver.tags tiers.SILVER.tags",
+			"ports.7 ports.07", "ports.8");
 
 	@AutoClose
 	private final SimulatedApplications applications = new SimulatedApplications();
@@ -57,8 +75,8 @@ class BoundValueChangesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "billing.limit", "BILLING.LIMIT", "billing.retry.max_attempts", "billing.tenants.acme",
 			"billing.tenants.acme.co.uk", "billing.tenants.org:42", "billing.regions.eu.maxAttempts", "billing.codes",
-			"billing.codes[0]", "billing.codes[2]", "billing.steps[0].max-attempts", "billing.steps[1].max-attempts",
-			"billing.groups.a", "billing.groups.a[0]", "billing.extras.a.b", "billing-eu.flow", "banner" })
+			"billing.codes[0]", "billing.steps[0].max-attempts", "billing.groups.a", "billing.groups.a[0]",
+			"billing.extras.a.b", "billing-eu.flow", "banner" })
 	void theRecordsKeysItsEntriesAndKeysOutsideItsPrefixAreFree(String key) {
 		assertThat(this.service.set(key, "1")).isEqualTo("204");
 		assertThat(this.values.all()).containsExactly(entry(key, "1"));
@@ -154,12 +172,12 @@ class BoundValueChangesTests {
 		spellings.forEach(this.values::put);
 		List<Integer> seen = watch(() -> this.billing.get().limit());
 		assertThat(this.service.set("billing.Limit", "4")).isEqualTo("204");
-		assertThat(seen).containsOnly(3, 4);
+		assertThat(seen).isSubsetOf(3, 4).contains(4);
 
 		spellings.forEach(this.values::put);
 		seen.clear();
 		assertThat(this.service.remove("billing.limit")).isEqualTo("204");
-		assertThat(seen).containsOnly(3, 0);
+		assertThat(seen).isSubsetOf(3, 0).contains(0);
 		assertThat(this.values.all()).isEmpty();
 		assertThat(this.service.audited).extracting("auditEvent.data")
 			.containsExactly(Map.of("key", "billing.Limit", "value", "4", "previousValue", "3"),
@@ -207,9 +225,110 @@ class BoundValueChangesTests {
 	void aValidValueCanBeReplacedByOneThatIsValidOnlyWithAWaitingKey() {
 		Supplier<Discount> discount = this.service.bind("discount", Discount.class);
 		this.service.set("discount.enabled", "false");
-		assertThat(this.service.set("discount.duration", "1h")).isEqualTo("204");
+		assertThat(this.service.set("discount.duration", "1h")).startsWith("400").contains("all but the last need");
+		assertThat(this.service.force("discount.duration", "1h")).isEqualTo("204");
 		assertThat(this.service.set("discount.enabled", "true")).isEqualTo("204");
 		assertThat(discount.get()).isEqualTo(new Discount(true, Duration.ofHours(1)));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "billing.limit, -1", "billing.steps[0].max-atempts, 1", "billing.codes[2], 1",
+			"billing.steps[1].max-attempts, 1" })
+	void aFirstValueThatWouldHaveNoEffectIsRefused(String key, String value) {
+		assertThat(this.service.set(key, value)).startsWith("400").contains(key);
+		assertThat(this.values.all()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "shop.blocked[0] | Set 'shop.blocked' to all its elements, as in \"a,b\"",
+					"shop.blocked[3] | \"a,b\"", "shop.codes[0] | \"a,b\"", "shop.steps[0].count | declare a map",
+					"shop.tenants.acme.tags[0] | \"a,b\"" })
+	void anIndexedKeyOfAListWithADefaultIsRefusedWithoutTheAdviceToForceIt(String key, String advice) {
+		Service shop = new Service(SHOP);
+		Supplier<Shop> settings = shop.bind("shop", Shop.class);
+		Shop before = settings.get();
+		assertThat(shop.set(key, "7")).startsWith("400").contains(advice).doesNotContain("force");
+		assertThat(settings.get()).isEqualTo(before);
+		assertThat(shop.set("shop.blocked", "DE,FR")).isEqualTo("204");
+		assertThat(settings.get().blocked()).containsExactly("DE", "FR");
+	}
+
+	@Test
+	void theSpellingsOfAConstantAreOneKey() {
+		Supplier<Shop> shop = this.service.bind("shop", Shop.class);
+		for (String spelling : List.of("gold-plus", "GOLD_PLUS", "gold-plus", "GoldPlus")) {
+			boolean isEnabled = spelling.startsWith("G");
+			assertThat(this.service.set("shop.enabled." + spelling, "" + isEnabled)).isEqualTo("204");
+			assertThat(shop.get().enabled()).isEqualTo(Map.of(Tier.GOLD_PLUS, isEnabled));
+		}
+		assertThat(this.values.all()).hasSize(1);
+	}
+
+	@Test
+	void ofTwoSavedSpellingsOfAConstantTheFirstInOrderApplies() {
+		this.values.put("shop.enabled.silver", "false");
+		this.values.put("shop.enabled.SILVER", "true");
+		assertThat(this.service.bind("shop", Shop.class).get().enabled()).isEqualTo(Map.of(Tier.SILVER, true));
+	}
+
+	@Test
+	void theListedKeyOfAnEntryWithADotCanBePosted() {
+		Service shop = new Service(SHOP);
+		Supplier<Shop> settings = shop.bind("shop", Shop.class);
+		assertThat(shop.endpoint.values(true)).containsKey("shop.tenants[acme.com].count");
+		assertThat(shop.set("shop.tenants[acme.com].count", "9")).isEqualTo("204");
+		assertThat(settings.get().tenants().get("acme.com").count()).isEqualTo(9);
+	}
+
+	/** Applies each accepted change to a plain map of all settings as well. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	void afterAnySeriesOfPostsEach204HasChangedExactlyItsSettingAndEach400Nothing(int seed) {
+		Service shop = new Service(SHOP);
+		shop.bind("shop", Shop.class);
+		Random random = new Random(seed);
+		Map<String, Integer> answers = new TreeMap<>();
+		for (int i = 0; i < 300; i++) {
+			String[] spellings = KEYS.get(random.nextInt(KEYS.size())).split(" ");
+			String key = "shop." + spellings[random.nextInt(spellings.length)];
+			String setting = "shop." + spellings[0];
+			String value = (random.nextInt(8) == 0) ? "x"
+					: key.contains("enabled") ? "" + random.nextBoolean() : "" + random.nextInt(9);
+			Map<String, String> expected = shop.settings();
+			String status = shop.set(key, value).substring(0, 3);
+			answers.merge(status, 1, Integer::sum);
+			Map<String, String> actual = shop.settings();
+			if (status.equals("204")) {
+				apply(expected, setting, value);
+				// A new record has the defaults of its other components.
+				String parent = setting.substring(0, setting.lastIndexOf('.') + 1);
+				actual.keySet().removeIf((other) -> other.startsWith(parent) && !expected.containsKey(other));
+				expected.keySet()
+					.removeIf((empty) -> expected.get(empty).isEmpty() && setting.startsWith(empty)
+							&& !actual.containsKey(empty));
+			}
+			assertThat(actual).as("%s for %s=%s", status, key, value).isEqualTo(expected);
+			this.applications.run(0.2);
+		}
+		assertThat(answers).containsOnlyKeys("204", "400")
+			.allSatisfy((_, count) -> assertThat(count).isGreaterThan(50));
+	}
+
+	private static void apply(Map<String, String> settings, String setting, String value) {
+		if (!setting.endsWith("]")) {
+			settings.put(setting, value);
+			return;
+		}
+		String list = setting.substring(0, setting.lastIndexOf('['));
+		int index = Character.digit(setting.charAt(setting.length() - 2), 10);
+		List<String> elements = new ArrayList<>(
+				List.of(StringUtils.commaDelimitedListToStringArray(settings.get(list))));
+		if (index < elements.size()) {
+			elements.remove(index);
+		}
+		elements.add(index, value);
+		settings.put(list, String.join(",", elements));
 	}
 
 	/** Returns a list that gets a setting after each change of a value. */
@@ -221,12 +340,26 @@ class BoundValueChangesTests {
 
 	private final class Service {
 
-		final ConfigurableApplicationContext context = BoundValueChangesTests.this.applications.start(Typed.class);
+		final ConfigurableApplicationContext context;
 
 		final List<Object> audited = new ArrayList<>();
 
-		final ClusterValuesEndpoint endpoint = new ClusterValuesEndpoint(TestNode.node(this.context),
-				this.context.getBean(ClusterTypedValues.class), new BoundKeys(List.of()), this.audited::add);
+		final ClusterValuesEndpoint endpoint;
+
+		Service(String... arguments) {
+			this.context = BoundValueChangesTests.this.applications.start(Typed.class, arguments);
+			this.endpoint = new ClusterValuesEndpoint(TestNode.node(this.context),
+					this.context.getBean(ClusterTypedValues.class), new BoundKeys(List.of()), this.audited::add);
+		}
+
+		/** Returns the effective values of the record {@link Shop}. */
+		Map<String, String> settings() {
+			Map<String, String> all = new TreeMap<>();
+			this.context.getBean(ClusterTypedValues.class)
+				.boundKeys()
+				.forEach((key, bound) -> all.put(key, Objects.toString(bound.value(), "")));
+			return all;
+		}
 
 		<T extends Record> Supplier<T> bind(String prefix, Class<T> type) {
 			return this.context.getBean(TypedValues.class).bind(prefix, type);
@@ -263,6 +396,26 @@ class BoundValueChangesTests {
 		Billing {
 			Assert.isTrue(limit >= 0, "the limit must not be negative");
 		}
+
+	}
+
+	record Shop(@DefaultValue("1") int limit, List<String> blocked, @DefaultValue( {
+			"x", "y" }) List<String> codes, List<String> free, List<Step> steps, List<Step> later,
+			@DefaultValue Step first, Map<String, Step> tenants, Map<Tier, Boolean> enabled, Map<Tier, Step> tiers,
+			Map<Integer, Integer> ports){
+
+		Shop {
+			Assert.isTrue(limit > 0, "the limit must be positive");
+		}
+
+	}
+
+	record Step(int count, List<String> tags) {
+	}
+
+	enum Tier {
+
+		SILVER, GOLD_PLUS
 
 	}
 

@@ -74,7 +74,7 @@ class LastingValuesIT {
 	void eachOfTheChoicesLetsItStartAndConfirmAChange(String choice) throws IOException {
 		// In a container, the build's own directory may not last.
 		assumeFalse(choice.contains("state-directory")
-				&& Files.getFileStore(TemporaryHome.path()).type().equals("overlay"));
+				&& Files.getFileStore(TemporaryHome.path()).type().matches(".*overlay.*|tmpfs"));
 		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "optional:127.0.0.1:1");
 		String[] arguments = ("--gossip.seeds=file:${user.home}/" + seeds.getFileName() + " --gossip.security.key="
 				+ TestKeys.KEY + " " + choice + " " + Notifications.EXPOSED + " " + Notifications.WRITABLE)
@@ -86,15 +86,16 @@ class LastingValuesIT {
 	}
 
 	@Tag("system")
-	@Test
-	void aStateDirectoryInTheContainersOwnFileSystemIsRefusedLikeTheHome(@TempDir Path folder) {
+	@ParameterizedTest
+	@ValueSource(strings = { "root/var/gossip", "in-memory" })
+	void aStateDirectoryInTheContainersOwnFileSystemIsRefusedLikeTheHome(String directory, @TempDir Path folder) {
 		String mount = "mount -t tmpfs tmpfs \"$0\"; cd \"$0\"; mkdir l u w root; mount -t overlay overlay -o"
 				+ " lowerdir=l,upperdir=u,workdir=w root; exec \"$@\"";
 		try (ChildProcess process = ChildProcess
 			.java(Notifications.class.getName(), Notifications.EXPOSED, Notifications.WRITABLE, DEPLOYED,
 					"--spring.main.web-application-type=none", "--spring.jmx.enabled=true",
 					"--management.endpoints.jmx.exposure.include=gossipvalues",
-					"--gossip.node.state-directory=" + folder.resolve("root/var/gossip"))
+					"--gossip.node.state-directory=" + folder.resolve(directory))
 			.through("unshare", "--mount", "sh", "-ec", mount, folder.toString())
 			.start()) {
 			assertThat(process.awaitExit()).isOne();

@@ -1,6 +1,7 @@
 package io.gossip.boot.values;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +66,20 @@ class PostgresValuesIT extends ValuesServerContract {
 	@Override
 	List<String> unlocks() {
 		return List.of("ALTER USER app LOGIN", "GRANT CONNECT ON DATABASE postgres TO PUBLIC");
+	}
+
+	/** These are the steps of {@code pg_restore --clean}, with a save in between. */
+	@Test
+	void aRestoreCanAddItsRowsAndThenItsKey() throws SQLException {
+		ConfigurableApplicationContext context = start();
+		save(context, "sms", "off");
+		execute("ALTER TABLE gossip_values RENAME TO dump");
+		execute("CREATE TABLE gossip_values (LIKE dump)");
+		TestNode.await("the attempt", () -> change(context, "mail", "off").contains("no primary key"));
+		execute("INSERT INTO gossip_values SELECT * FROM dump; DROP TABLE dump");
+		execute("ALTER TABLE gossip_values ADD PRIMARY KEY (id)");
+		save(context, "push", "off");
+		assertThat(whenReady(start())).containsOnlyKeys("sms", "mail", "push");
 	}
 
 	@Test

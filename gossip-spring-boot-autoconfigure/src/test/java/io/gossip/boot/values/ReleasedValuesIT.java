@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -148,6 +149,7 @@ class ReleasedValuesIT {
 		Path file = TemporaryHome.path().resolve(name);
 		Files.createDirectories(file.getParent());
 		Files.write(file, Golden.bytes(RECORDING, name));
+		Files.setLastModifiedTime(file, FileTime.from(at("08")));
 	}
 
 	private ConfigurableApplicationContext start(String... arguments) {

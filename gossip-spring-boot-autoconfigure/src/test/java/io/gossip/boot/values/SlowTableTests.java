@@ -6,8 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 
+import io.gossip.Address;
 import io.gossip.ClusterValues;
+import io.gossip.GossipCluster;
+import io.gossip.NodePhase;
+import io.gossip.boot.autoconfigure.MissingRequirementException;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.GossipConfig;
@@ -18,20 +23,28 @@ import io.gossip.internal.state.ValueSites;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** The database of an application with a saved kill switch is unreachable at first. */
 class SlowTableTests {
+
+	private static final String DEPLOYED = "--spring.main.cloud-platform=kubernetes";
 
 	private final JdbcDataSource database = new JdbcDataSource();
 
@@ -51,7 +64,10 @@ class SlowTableTests {
 		assertThat(first.services().changeValue("charging", "off", null).unsaved()).isNull();
 		first.halt();
 		this.database.setURL("jdbc:h2:mem:down;IFEXISTS=TRUE");
-		this.world.after(Duration.ofSeconds(8), () -> this.database.setURL(this.url));
+	}
+
+	private void wakeUpAfter(int seconds) {
+		this.world.after(Duration.ofSeconds(seconds), () -> this.database.setURL(this.url));
 	}
 
 	@AfterEach
@@ -64,37 +80,145 @@ class SlowTableTests {
 
 	private GossipNode node(SeedProvider seeds) {
 		return this.world.addNode()
-			.install(GossipConfig.builder().set(Settings.VALUES_STORE, ValueStorage.JDBC).build(), seeds,
-					new ValueSites(new ValueTable(this.database, "shop", true), null, null, "", true));
+			.install(
+					GossipConfig.builder()
+						.set(Settings.SERVICE, "shop")
+						.set(Settings.VALUES_STORE, ValueStorage.JDBC)
+						.build(),
+					seeds, new ValueSites(new ValueTable(this.database, "shop", true), null, null, "", true));
 	}
 
-	private <T> T start(Class<T> application, SeedProvider seeds) {
+	private <T> T start(Class<T> application, SeedProvider seeds, String... arguments) {
 		GossipNode node = node(seeds);
 		ConfigurableApplicationContext context = TestNode.application(application)
 			.web(WebApplicationType.NONE)
 			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
-			.run();
+			.run(arguments);
 		this.contexts.add(context);
 		return context.getBean(application);
 	}
 
 	@Test
 	void aPutIfAbsentWhileTheBeansAreCreatedOverwritesNothing() {
+		wakeUpAfter(8);
 		assertThat(start(PuttingADefault.class, null).values.get("charging")).contains("off");
 	}
 
 	@Test
 	void runnersBeginOnlyWithTheSavedValues() {
+		wakeUpAfter(8);
 		assertThat(start(Runner.class, null).seen).containsEntry("charging", "off");
 	}
 
 	@Test
-	void anEarlyStartThatHasNotJoinedDoesNotWait() {
+	void anEarlyStartThatHasNotJoinedWaitsForTheTableButNotForTheJoin() {
+		wakeUpAfter(12);
 		Node absent = this.world.addNode();
 		Duration before = this.world.now();
-		Reading reading = start(Reading.class, () -> List.of(absent.address().toString()));
+		Reading reading = start(Reading.class, () -> List.of(absent.address().toString()), DEPLOYED);
+		assertThat(reading.seen).isEqualTo("off");
 		assertThat(Duration.between(Instant.parse("2026-01-01T00:00:00Z").plus(before), reading.time))
-			.isLessThan(Duration.ofSeconds(8));
+			.isLessThan(Duration.ofSeconds(16));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Runner.class, Reading.class, PuttingADefault.class, FirstUsingInARunner.class })
+	void aDeployedColdStartWithoutTheTableFailsAndNamesTheCause(Class<?> application) {
+		assertThatException().isThrownBy(() -> start(application, null, DEPLOYED))
+			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
+			.hasMessageContainingAll("gossip_values", "not found", "gossip.values.start-with-defaults=true")
+			.hasMessageNotContaining("memory");
+	}
+
+	@Test
+	void theStartFailsBeforeAnyServerOrListenerStarts() {
+		assertThatException().isThrownBy(() -> start(Server.class, null, DEPLOYED))
+			.withRootCauseInstanceOf(MissingRequirementException.class);
+	}
+
+	@Test
+	void theStartFailsIfAValueArrivesForADefaultThatAConstructorHasGot() {
+		wakeUpAfter(22);
+		assertThatException().isThrownBy(() -> start(Reading.class, null, DEPLOYED))
+			.havingRootCause()
+			.withMessageContaining("has got the default");
+	}
+
+	@Test
+	void aTableThatComesJustAfterTheJoinTimeoutStillLetsItStart() {
+		wakeUpAfter(22);
+		assertThat(start(Runner.class, null, DEPLOYED).seen).containsEntry("charging", "off");
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "--spring.main.cloud-platform=none", DEPLOYED + " --gossip.values.start-with-defaults=true" })
+	void aLaptopAndATeamThatPrefersDefaultsStartWithThem(String arguments) {
+		assertThat(start(Reading.class, null, arguments.split(" ")).seen).isEqualTo("on");
+	}
+
+	@Test
+	void anApplicationWithoutFlagsStartsDuringAnOutage() {
+		start(WithoutFlags.class, null, DEPLOYED);
+		assertThat(TestNode.node(this.contexts.getFirst()).phase()).isEqualTo(NodePhase.JOINED);
+	}
+
+	@Test
+	void aFirstDeploymentStartsBeforeItsMigrationHasCreatedTheTable() {
+		this.database.setURL("jdbc:h2:mem:" + UUID.randomUUID());
+		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("on");
+	}
+
+	/** The name of the seeds leads to a replaced instance at first. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aRollingDeploymentGoesOnDuringAnOutage(boolean hasValues) {
+		this.database.setURL(hasValues ? this.url : "jdbc:h2:mem:" + UUID.randomUUID());
+		GossipNode old = node(null);
+		old.start();
+		this.world.run(Duration.ofSeconds(15));
+		this.database.setURL("jdbc:h2:mem:down;IFEXISTS=TRUE");
+		AtomicReference<Address> listed = new AtomicReference<>(this.world.addNode().address());
+		this.world.after(Duration.ofSeconds(6), () -> listed.set(old.cluster().localMember().address()));
+		SeedProvider seeds = () -> List.of(listed.get().toString());
+		assertThat(start(Reading.class, seeds, DEPLOYED).seen).isEqualTo(hasValues ? "off" : "on");
+		assertThat(start(Runner.class, seeds, DEPLOYED).seen).hasSize(hasValues ? 1 : 0);
+	}
+
+	static class WithoutFlags {
+
+	}
+
+	record FirstUsingInARunner(GossipCluster cluster) implements CommandLineRunner {
+
+		@Override
+		public void run(String... arguments) {
+			this.cluster.values().get("charging");
+		}
+
+	}
+
+	record Server(ClusterValues values) implements SmartLifecycle {
+
+		@Override
+		public int getPhase() {
+			return 0;
+		}
+
+		@Override
+		public void start() {
+			throw new AssertionError("started");
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
 	}
 
 	static class PuttingADefault {
@@ -112,10 +236,12 @@ class SlowTableTests {
 
 	static class Reading {
 
+		private final String seen;
+
 		private final Instant time;
 
 		Reading(ClusterValues values, GossipNode node) {
-			values.all();
+			this.seen = values.get("charging").orElse("on");
 			this.time = node.services().now();
 		}
 

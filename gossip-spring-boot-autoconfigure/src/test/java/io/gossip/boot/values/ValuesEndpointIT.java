@@ -104,10 +104,17 @@ class ValuesEndpointIT {
 
 	@Test
 	void keysThatAreValidOnlyTogetherCanBeSetAndRemovedOneByOne() {
-		assertThat(set("notify.window.from", "8").statusCode()).isEqualTo(204);
+		assertThat(set("notify.window.from", "8").statusCode()).isEqualTo(400);
+		assertThat(request("POST", "/notify.window.from", "{'value': '8', 'force': true}").statusCode()).isEqualTo(204);
 		assertThat(set("notify.window.to", "20").statusCode()).isEqualTo(204);
 		assertThat(settings().window()).isEqualTo(new Notifications.Window(8, 20));
 		assertThat(request("DELETE", "/notify.window.to", "").statusCode()).isEqualTo(204);
+	}
+
+	@Test
+	void aListIsPostedAsOneText() {
+		assertThat(set("notify.countries", "DE,FR").statusCode()).isEqualTo(204);
+		assertThat(settings().countries()).containsExactly("DE", "FR");
 	}
 
 	@Test

@@ -1,5 +1,8 @@
 package io.gossip.boot.values;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -8,17 +11,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.gossip.ClusterJobs;
+import io.gossip.ClusterValues;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.spi.NodeServices;
 import io.gossip.testing.TemporaryHome;
+import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Adds what must hold while a database server refuses a user or a write, or somebody
@@ -85,12 +95,51 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 	}
 
 	@Test
-	void aMissingPermissionToReadEndsTheWaitOfTheJobs() throws SQLException {
+	void aPausedJobDoesNotRunWhileItsTableMayNotBeRead() throws SQLException {
+		assertThatJobsWaitDuring("REVOKE SELECT ON gossip_values FROM app");
+	}
+
+	private ConfigurableApplicationContext deployAsUser(Class<?> application) throws IOException {
+		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "optional:127.0.0.1:1");
+		return TestNode.application(WithDatabase.class)
+			.sources(application)
+			.properties("test.url=" + url().replace("user=test", "user=app"), "gossip.cluster=shop",
+					"gossip.values.store=jdbc", "gossip.seeds=file:" + seeds, "gossip.security.key=" + TestKeys.KEY)
+			.initializers((context) -> context.getBeanFactory().registerSingleton("contract", this))
+			.web(WebApplicationType.NONE)
+			.run("--spring.main.cloud-platform=kubernetes");
+	}
+
+	@Test
+	void aDeployedInstanceWithJobsThatIsDeniedTheTableFailsAndNamesTheGrant() throws SQLException {
 		pauseAndStop();
 		execute("REVOKE SELECT ON gossip_values FROM app");
-		ConfigurableApplicationContext context = startAsUser();
-		awaitRun(schedule(context, "sweep", OFTEN));
-		awaitWarning(context, "denied");
+		assertThatException().isThrownBy(() -> deployAsUser(WithJob.class).close())
+			.havingRootCause()
+			.withMessageContainingAll("has scheduled jobs", "denied", "GRANT SELECT");
+	}
+
+	@Test
+	void aMigrationCanAddTheGrantAfterAConstructorHasReadAFlag() throws Exception {
+		save(start(), "other", "value");
+		pauseAndStop();
+		execute("REVOKE SELECT ON gossip_values FROM app");
+		try (ConfigurableApplicationContext context = deployAsUser(Migrating.class)) {
+			assertThat(whenReady(context)).containsOnlyKeys("other");
+		}
+	}
+
+	@Test
+	void aMigrationThatUncoversAKillSwitchCostsOneMoreStart() throws Exception {
+		save(start(), "sms", "off");
+		pauseAndStop();
+		execute("REVOKE SELECT ON gossip_values FROM app");
+		assertThatException().isThrownBy(() -> deployAsUser(Migrating.class).close())
+			.havingRootCause()
+			.withMessageContaining("has got the default");
+		try (ConfigurableApplicationContext context = deployAsUser(Migrating.class)) {
+			assertThat(context.getBean(Migrating.class).sms).isEqualTo("off");
+		}
 	}
 
 	@Test
@@ -116,6 +165,7 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 		for (String unlock : unlocks()) {
 			execute(unlock);
 		}
+		execute("GRANT SELECT ON gossip_values TO app");
 		awaitRun(other);
 		assertThat(duringMaintenance).isEmpty();
 		assertThat(paused).isEmpty();
@@ -172,6 +222,22 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 	}
 
 	@Test
+	@SuppressWarnings("try") // the block only holds the lock
+	void twoOperatorsWithTwoSpellingsKeepOneValueWhileTheDatabaseHangs() throws Exception {
+		ConfigurableApplicationContext context = start();
+		NodeServices services = TestNode.node(context).services();
+		save(context, "sms.Enabled", "true");
+		try (Connection operator = lockTable()) {
+			CompletableFuture<?> first = CompletableFuture
+				.runAsync(() -> services.changeValue("sms.enabled", "false", null, "sms.Enabled"));
+			TestNode.await("the first change", () -> values(context).get("sms.enabled").isPresent());
+			services.changeValue("sms.Enabled", "false", null, "sms.enabled");
+			first.join();
+		}
+		assertThat(values(context).all()).isEqualTo(Map.of("sms.Enabled", "false"));
+	}
+
+	@Test
 	void aReadOnlyDatabaseGivesItsValuesAndReportsOnlyAChange() {
 		save(start(), "sms", "off");
 		ConfigurableApplicationContext reader = start("--test.url=" + readOnlyUrl());
@@ -179,6 +245,27 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 		assertThat(TestNode.relevantWarnings(reader)).isEmpty();
 		assertThat(change(reader, "sms", "on")).isNotNull();
 		awaitWarning(reader, "are unsaved");
+	}
+
+	static class WithJob {
+
+		WithJob(ClusterJobs jobs) {
+			jobs.scheduleAtFixedRate("sweep", OFTEN, (_) -> {
+			});
+		}
+
+	}
+
+	static class Migrating extends WithJob {
+
+		private final String sms;
+
+		Migrating(ClusterJobs jobs, ClusterValues values, ValuesServerContract database) throws SQLException {
+			super(jobs);
+			this.sms = values.get("sms").orElse("on");
+			database.execute("GRANT SELECT ON gossip_values TO app");
+		}
+
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.gossip.config.InvalidSettingException;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterEach;
@@ -17,8 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -51,6 +57,7 @@ import org.springframework.security.core.userdetails.cache.SpringCacheBasedUserC
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static shop.TwoInstances.cache;
 
 /** Tests the advice on Spring Security's caches, and that its own classes need it. */
@@ -115,6 +122,21 @@ class SecurityCachesTests {
 	void withTheRecipeEachInstanceLoadsEachAclOnceAndReadsClearNothing() {
 		assertThat(clearsWhileReading(RECIPE)).isZero();
 		assertThat(this.queries).hasValue(2 * (DOCUMENTS + 1));
+	}
+
+	@Test
+	void aPlainBeanOnAListedCacheFailsTheStart() {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> new TwoInstances(WithAcls.class, "--acls=acls", "--recipe=false").close())
+			.withMessageContainingAll("'acls'", "deleted ACL", "SharedAclCache");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "acls, true", "unlisted, false" })
+	void theRecipeAndAnUnlistedCacheLetItStart(String name, boolean isRecipe) {
+		try (TwoInstances shop = new TwoInstances(WithAcls.class, "--acls=" + name, "--recipe=" + isRecipe)) {
+			assertThat(shop.one.getBean(AclCache.class) instanceof SharedAclCache).isEqualTo(isRecipe);
+		}
 	}
 
 	@Test
@@ -234,7 +256,19 @@ class SecurityCachesTests {
 
 		};
 		AclCache cache = kind.apply(cache(instance, "acls"));
-		return new JdbcMutableAclService(database, new BasicLookupStrategy(counting, cache, AUTHORIZATION, GRANTING), cache);
+		return new JdbcMutableAclService(database, new BasicLookupStrategy(counting, cache, AUTHORIZATION, GRANTING),
+				cache);
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class WithAcls {
+
+		@Bean
+		AclCache aclCache(CacheManager caches, @Value("${acls}") String name, @Value("${recipe}") boolean isRecipe) {
+			return (isRecipe ? RECIPE : PLAIN).apply(caches.getCache(name));
+		}
+
 	}
 
 }
