@@ -1,6 +1,7 @@
 package io.gossip.boot;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +25,7 @@ import io.gossip.Topic;
 import io.gossip.TopicMessage;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.SeedProvider;
+import io.gossip.node.GossipNode;
 import io.gossip.testing.TestKeys;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AutoClose;
@@ -227,6 +229,19 @@ class EarlyStartIT {
 			TestNode.await("an instance", () -> this.cluster.view().instancesOf("orders").size() == 1);
 			TestNode.await("the key", () -> orders.getBean(Ownership.class).owns("report"));
 		}
+	}
+
+	@Test
+	void aUseAfterAFailedStartDoesNotStartTheNodeAgain() {
+		List<Object> beans = new ArrayList<>();
+		assertThatException().isThrownBy(() -> start((context) -> {
+			beans.add(context.getBean(GossipNode.class));
+			beans.add(context.getBean(GossipCluster.class));
+			context.getBean(GossipCluster.class).view();
+			throw new IllegalStateException("the port is in use");
+		}));
+		((GossipCluster) beans.getLast()).view();
+		assertThat(((GossipNode) beans.getFirst()).phase()).isEqualTo(NodePhase.STOPPED);
 	}
 
 	@Test

@@ -160,6 +160,7 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 	}
 
 	private void leave() {
+		this.starter.endStart();
 		this.participants.forEach(NodeParticipant::beforeLeave);
 		this.node.leave();
 		this.node.halt();
