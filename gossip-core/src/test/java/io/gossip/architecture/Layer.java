@@ -68,7 +68,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.events").uses(ABOVE_THE_ENGINE).with(LOGGING),
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
-			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events", "spi"),
+			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
 			layer("internal.values").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
 			layer("internal.gauges").uses(WITHOUT_THE_ENGINE).and("internal.protocol.gauges"),
 			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).and("spi").with(LOGGING),

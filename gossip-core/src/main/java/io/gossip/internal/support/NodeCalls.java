@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 import io.gossip.GossipException;
 
@@ -69,8 +69,7 @@ public final class NodeCalls {
 		if (!limit.room.tryAcquire(cost)) {
 			return refuse(limit);
 		}
-		AtomicInteger held = new AtomicInteger(cost);
-		Runnable release = () -> limit.room.release(held.getAndSet(0));
+		Runnable release = limit.releaseOnce(cost);
 		return completedBy(this.completions, submit((result) -> {
 			call.run(result);
 			if (!result.isDone()) {
@@ -82,18 +81,19 @@ public final class NodeCalls {
 	/**
 	 * Like {@link #callAsync(Call, Limit, int)}, for work that reaches the node thread
 	 * through a queue of its own.
-	 * @param queue takes the result to complete, or returns false if that thread has
-	 * ended
+	 * @param queue takes the result to complete, and what to run if that has to wait for
+	 * another member. It returns false if the node thread has ended.
 	 */
-	public <T> CompletionStage<T> enqueue(Predicate<CompletableFuture<T>> queue, Limit limit, int cost) {
+	public <T> CompletionStage<T> enqueue(BiPredicate<CompletableFuture<T>, Runnable> queue, Limit limit, int cost) {
 		if (!limit.room.tryAcquire(cost)) {
 			return refuse(limit);
 		}
 		CompletableFuture<T> result = new CompletableFuture<>();
-		if (!queue.test(result)) {
+		Runnable release = limit.releaseOnce(cost);
+		if (!queue.test(result, release)) {
 			result.completeExceptionally(ended());
 		}
-		return completedBy(this.completions, result, () -> limit.room.release(cost));
+		return completedBy(this.completions, result, release);
 	}
 
 	private <T> CompletionStage<T> refuse(Limit limit) {
@@ -186,6 +186,11 @@ public final class NodeCalls {
 		public static Limit ofCalls() {
 			return new Limit("asynchronous calls", new Semaphore(MAX_CALLS), "The call was refused, because "
 					+ MAX_CALLS + " others wait for this node. Wait for earlier stages before you make more calls");
+		}
+
+		private Runnable releaseOnce(int cost) {
+			AtomicInteger held = new AtomicInteger(cost);
+			return () -> this.room.release(held.getAndSet(0));
 		}
 
 	}

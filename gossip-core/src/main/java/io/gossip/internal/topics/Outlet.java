@@ -50,19 +50,19 @@ final class Outlet {
 	/** Returns false if the caller has to wait for the node thread itself. */
 	boolean offer(byte[] payload) {
 		// That call throws the right exception in these cases.
-		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread()
-				&& add(payload, null, /* isOfLoop= */ false);
+		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread() && add(payload, null, null);
 	}
 
 	/**
 	 * Adds a message.
 	 * @param result completes on the node thread when the message is published. Without
 	 * one, the message needs credit.
-	 * @param isOfLoop whether the {@link Pace} completes the result instead, if the
-	 * message joins a batch. A caller that waits for each stage is slow enough.
+	 * @param onDelay given for the result of a loop, and run if that has to wait for a
+	 * subscriber. The {@link Pace} completes such a result if other messages wait here. A
+	 * caller that waits for each stage is slow enough.
 	 * @return false if the credit is lacking, or the node thread has ended
 	 */
-	synchronized boolean add(byte[] payload, @Nullable CompletableFuture<Void> result, boolean isOfLoop) {
+	synchronized boolean add(byte[] payload, @Nullable CompletableFuture<Void> result, @Nullable Runnable onDelay) {
 		int cost = History.ENTRY_BYTES + payload.length;
 		int bytes = Envelope.LENGTH_BYTES + payload.length;
 		if ((result == null && cost > this.creditBytes) || this.scheduler.hasEnded()) {
@@ -76,8 +76,12 @@ final class Outlet {
 			this.roomBytes = MAX_BATCH_BYTES;
 		}
 		Batch batch = this.waiting.getLast();
-		if (result != null) {
-			(isOfLoop && !batch.payloads.isEmpty() ? batch.loopResults : batch.results).add(result);
+		if (result != null && onDelay != null && this.waitingBytes > 0) {
+			batch.loopResults.add(result);
+			batch.onDelay.add(onDelay);
+		}
+		else if (result != null) {
+			batch.results.add(result);
 		}
 		batch.payloads.add(payload);
 		batch.cost += cost;
@@ -147,6 +151,8 @@ final class Outlet {
 		final List<byte[]> payloads = new ArrayList<>();
 
 		final List<CompletableFuture<Void>> loopResults = new ArrayList<>();
+
+		final List<Runnable> onDelay = new ArrayList<>();
 
 		private final List<CompletableFuture<Void>> results = new ArrayList<>();
 

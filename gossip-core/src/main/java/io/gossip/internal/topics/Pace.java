@@ -39,6 +39,9 @@ final class Pace {
 	/** A subscriber that delays the stages of a loop for longer is ignored. */
 	private static final int MAX_STAGE_POLLS = 10;
 
+	/** A caller with more stages than this is not waiting for them. */
+	private static final int MAX_STAGES = 10_000;
+
 	private final String topic;
 
 	private final Scheduler scheduler;
@@ -158,9 +161,12 @@ final class Pace {
 	 * Completes the stages of an asynchronous loop once the subscribers are within the
 	 * window. A caller that waits for its stages would otherwise outrun even fast ones.
 	 */
-	void completeSoon(List<CompletableFuture<Void>> results) {
-		this.stages.addAll(results);
+	void completeSoon(Outlet.Batch batch) {
+		this.stages.addAll(batch.loopResults);
 		reviewStages();
+		if (!this.stages.isEmpty()) {
+			batch.onDelay.forEach(Runnable::run);
+		}
 	}
 
 	private void reviewStages() {
@@ -169,7 +175,7 @@ final class Pace {
 		}
 		boolean isClose = isTaken(this.steps.getFirst());
 		this.stagePolls = isClose ? 0 : this.stagePolls;
-		if (isClose || this.stagePolls >= MAX_STAGE_POLLS) {
+		if (isClose || this.stagePolls >= MAX_STAGE_POLLS || this.stages.size() > MAX_STAGES) {
 			complete(this.stages);
 		}
 		else {

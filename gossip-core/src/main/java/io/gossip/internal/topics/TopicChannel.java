@@ -48,7 +48,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	private final Map<Source, Inbox> inboxes = new LinkedHashMap<>();
 
 	/** Sends the receipts of the direct messages that were queued beyond the limit. */
-	private final Deque<Runnable> receipts = new ArrayDeque<>();
+	private final Deque<Receipt> receipts = new ArrayDeque<>();
 
 	/** The last direct message of each sender. */
 	private final Map<NodeId, Direct> lastDirect = new TreeMap<>();
@@ -232,16 +232,18 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * @return false if the message is rejected, because too many already wait for that
 	 */
 	synchronized boolean deliverDirect(Member sender, byte[] payload, Runnable receipt) {
-		boolean isBudgetSpent = this.budget.limit(MAX_QUEUED_BYTES) == MessageBudget.MIN_SHARE_BYTES;
-		if (this.receipts.size() >= this.maxQueued
-				|| this.queuedBytes >= 2L * (isBudgetSpent ? MessageBudget.MIN_SHARE_BYTES : MAX_QUEUED_BYTES)) {
+		// Without a budget, there is room only for what each sender may have on its way.
+		boolean isBeyondBudget = this.budget.limit(MAX_QUEUED_BYTES) == MessageBudget.MIN_SHARE_BYTES
+				&& this.receipts.stream().mapToLong(Receipt::bytes).sum() >= 2L * MessageBudget.MIN_SHARE_BYTES
+						* this.lastDirect.size();
+		if (isBeyondBudget || this.receipts.size() >= this.maxQueued || this.queuedBytes >= 2L * MAX_QUEUED_BYTES) {
 			return false;
 		}
 		if (hasRoom() && this.receipts.isEmpty()) {
 			receipt.run();
 		}
 		else {
-			this.receipts.add(receipt);
+			this.receipts.add(new Receipt(receipt, payload.length));
 		}
 		return publish(new GossipMessage(sender, this.name, payload, GossipMessage.Kind.DIRECT));
 	}
@@ -265,9 +267,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 	@Override
 	protected void taken(Object event) {
 		countQueued(-bytesOf(event));
-		Runnable receipt = this.receipts.poll();
+		Receipt receipt = this.receipts.poll();
 		if (receipt != null) {
-			this.scheduler.execute(receipt);
+			this.scheduler.execute(receipt.reply);
 		}
 		// A fast publisher would outrun its history while the inboxes wait for a timer.
 		if (this.wasFull && queued() <= this.maxQueued / 2
@@ -308,6 +310,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private static int bytesOf(Object event) {
 		return (event instanceof GossipMessage message) ? message.size() : 0;
+	}
+
+	private record Receipt(Runnable reply, int bytes) {
 	}
 
 	private record Direct(int startId, long number, long arrivedNanos) {

@@ -78,7 +78,7 @@ final class TopicHandle<T> implements Topic<T> {
 			return callAsync(publication(bytes), bytes);
 		}
 		boolean isLoop = this.node.loops.count(bytes.length);
-		return this.node.calls.enqueue((result) -> own.add(bytes, result, isLoop), this.limit,
+		return this.node.calls.enqueue((result, release) -> own.add(bytes, result, isLoop ? release : null), this.limit,
 				CALL_BYTES + bytes.length);
 	}
 

@@ -2,11 +2,14 @@ package io.gossip.internal.topics;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import io.gossip.Codec;
+import io.gossip.Member;
 import io.gossip.Topic;
 import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,26 @@ class MessageBudgetTests {
 		this.world.run(Duration.ofSeconds(20));
 		fillWhileStuck(1);
 		assertThat(releaseWhatIsKept()).as("the budget is free again").isGreaterThan(11L << 20);
+	}
+
+	@Test
+	void aSlowListenerSlowsItsSendersDownAlthoughTheBudgetIsSpent() {
+		topics(0, 13);
+		topics(1, 13).forEach((topic) -> topic.subscribe((_) -> this.heardBytes.incrementAndGet()));
+		this.world.startAll();
+		this.world.run(Duration.ofSeconds(20));
+		fillWhileStuck(12);
+		Member receiver = this.world.node(1).cluster().localMember();
+		List<CompletableFuture<Void>> sent = IntStream.range(0, 10)
+			.mapToObj((i) -> topics(0, 13).getLast()
+				.sendAsync(receiver, new byte[(i == 2) ? 64_000 : 30_000])
+				.toCompletableFuture())
+			.toList();
+		this.world.run(SECOND);
+		assertThat(sent.getLast()).isNotDone();
+		hold(false);
+		this.world.run(SECOND);
+		assertThat(sent).allMatch((stage) -> stage.state() == Future.State.SUCCESS);
 	}
 
 }

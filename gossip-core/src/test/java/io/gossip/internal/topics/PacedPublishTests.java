@@ -228,6 +228,36 @@ class PacedPublishTests {
 	}
 
 	@Test
+	void anAsynchronousLoopOfMessagesThatShareNoBatchStaysWithinTheHistory() {
+		for (int first = 0; first < 1600; first += 64) {
+			CompletableFuture<Void> all = CompletableFuture.allOf(IntStream.range(first, first + 64)
+				.mapToObj((number) -> topic(0).publishAsync(number + " ".repeat(50_000)).toCompletableFuture())
+				.toArray(CompletableFuture<?>[]::new));
+			while (!all.isDone()) {
+				this.world.run(Duration.ofNanos(100_000));
+			}
+			assertThat(first + 64 - this.heard.get(1).size()).isLessThan(History.MAX_BYTES / 50_000);
+		}
+		this.world.run(SECOND);
+		assertThat(this.heard.get(1)).isEqualTo(numbers(1600));
+	}
+
+	@Test
+	void stagesThatWaitForAHungListenerLeaveRoomForFurtherCalls() {
+		hang(1, true);
+		List<CompletableFuture<Void>> stages = new ArrayList<>();
+		for (int number = 0; number < 60_000; number++) {
+			stages.add(topic(0).publishAsync(number + PADDING).toCompletableFuture());
+			if (number % 200 == 0) {
+				this.world.run(Duration.ofMillis(1));
+			}
+		}
+		this.world.run(SECOND);
+		assertThat(stages).allMatch((stage) -> stage.state() == Future.State.SUCCESS);
+		assertThat(this.heard.get(2)).hasSize(60_000);
+	}
+
+	@Test
 	void aHungListenerDelaysTheStagesOfAnAsynchronousLoopOnlyOnceAndBriefly() {
 		hang(1, true);
 		assertThat(publishAsyncInGroups(100_000)).isLessThan(Duration.ofMillis(200));
