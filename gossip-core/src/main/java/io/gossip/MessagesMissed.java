@@ -66,7 +66,8 @@ public final class MessagesMissed {
 
 		/**
 		 * A message is no longer in the history of its publisher, could not be fetched
-		 * for several seconds, or could not be decoded.
+		 * for several seconds, or could not be decoded. The same holds for a message of
+		 * this node itself that its listeners had no room for.
 		 */
 		LOST,
 

@@ -4,13 +4,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * A named channel for messages to all other members, or to one of them.
+ * A named channel for messages to all members, or to one of them.
  *
  * <pre>
  * Topic&lt;String&gt; prices = cluster.topic("prices", Codec.string());
  * prices.subscribe((message) -&gt; reload(message.payload()));
  * prices.onMissed((missed) -&gt; reloadAll());
- * prices.publish("tea");
+ * prices.publishToAll("tea");
  * </pre>
  *
  * <p>
@@ -34,8 +34,8 @@ public interface Topic<T> {
 
 	/**
 	 * Sends a message to all other members. <b>This node's own subscribers do not receive
-	 * it.</b> A message whose call has returned is published, also if the node then
-	 * leaves, unless it crashes or is halted.
+	 * it</b>, unlike with {@link #publishToAll}. A message whose call has returned is
+	 * published, also if the node then leaves, unless it crashes or is halted.
 	 *
 	 * <p>
 	 * The method waits for no other member, unless its thread publishes in a tight loop
@@ -54,6 +54,20 @@ public interface Topic<T> {
 	 * @throws IllegalStateException if the node has not joined, or has left
 	 */
 	void publish(T payload);
+
+	/**
+	 * Like {@link #publish}, but this node's own subscribers receive the message too.
+	 * They get a decoded copy with this node as its sender, in the background and in the
+	 * same order as the other members. A call that is refused delivers nothing.
+	 *
+	 * <p>
+	 * Up to 4 MB of a topic's own messages wait for these subscribers, and a tight loop
+	 * waits for them as for another member. Beyond that, the messages are lost on this
+	 * node, whose subscribers get a {@link MessagesMissed}.
+	 * @throws IllegalArgumentException if the payload is too large
+	 * @throws IllegalStateException if the node has not joined, or has left
+	 */
+	void publishToAll(T payload);
 
 	/**
 	 * Like {@link #publish}, but without blocking, and without regard for slow
@@ -90,7 +104,10 @@ public interface Topic<T> {
 	 */
 	CompletionStage<Void> sendAsync(Member receiver, T payload);
 
-	/** Adds a listener for the published and direct messages of other members. */
+	/**
+	 * Adds a listener for published and direct messages. One that the codec cannot decode
+	 * counts as lost.
+	 */
 	Subscription subscribe(Consumer<? super TopicMessage<T>> listener);
 
 	/**

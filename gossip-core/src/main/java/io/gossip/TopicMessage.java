@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message received from another member on a {@link Topic}.
+ * A message received on a {@link Topic}.
  *
  * @param <T> the type of the payload
  */

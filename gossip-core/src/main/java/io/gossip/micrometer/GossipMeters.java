@@ -166,6 +166,9 @@ public enum GossipMeters implements MeterDocumentation {
 
 	EVENTS_QUEUED("gossip.events.queued", Meter.Type.GAUGE, null, "Events that wait for listeners"),
 
+	TOPIC_QUEUED("gossip.topic.queued", Meter.Type.GAUGE, null, "Messages that wait for the listeners of a topic",
+			Tags.TOPIC),
+
 	EVENTS_COALESCED("gossip.events.coalesced", Meter.Type.COUNTER, null,
 			"Events that were merged because the listeners were too slow"),
 
@@ -281,6 +284,9 @@ public enum GossipMeters implements MeterDocumentation {
 
 		/** A lifecycle phase of this node, such as {@code joined}. */
 		PHASE,
+
+		/** The name of one of the application's topics. */
+		TOPIC,
 
 		/** The reason for a drop, such as {@code wrong-cluster}. */
 		REASON;

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -151,6 +152,7 @@ public final class GossipMetrics implements MeterBinder {
 			.add(timer(GossipMeters.CONVERGENCE).serviceLevelObjectives(CONVERGENCE_BUCKETS).register(registry));
 		this.stallTimers.add(timer(GossipMeters.STALL).register(registry));
 		this.counters.jobs().keySet().forEach((name) -> bindJob(registry, name));
+		this.counters.topicQueues().forEach((name, queued) -> bindTopic(registry, name, queued));
 		describe();
 	}
 
@@ -231,6 +233,11 @@ public final class GossipMetrics implements MeterBinder {
 		gauge(registry, GossipMeters.SECURITY_SESSIONS, Tags.empty(),
 				(node) -> node.diagnostics().security().sessions());
 		gauge(registry, GossipMeters.EVENTS_QUEUED, Tags.empty(), (node) -> status().eventsQueued());
+	}
+
+	private void bindTopic(MeterRegistry registry, String name, IntSupplier queued) {
+		gauge(registry, GossipMeters.TOPIC_QUEUED, Tags.of(GossipMeters.Tags.TOPIC.asString(), name),
+				(_) -> queued.getAsInt());
 	}
 
 	private Tags serviceTag() {
@@ -319,6 +326,11 @@ public final class GossipMetrics implements MeterBinder {
 				this.registrations
 					.execute(() -> GossipMetrics.this.registries.forEach((registry) -> bindDrops(registry, reason)));
 			}
+		}
+
+		@Override
+		public void onNewTopic(String name, IntSupplier queued) {
+			GossipMetrics.this.registries.forEach((registry) -> bindTopic(registry, name, queued));
 		}
 
 		@Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.Codec;
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
@@ -79,6 +80,7 @@ class GossipMetricsTests {
 	void exactlyTheDocumentedMetersAreRegistered() {
 		this.node.cluster().putMetadata("version", "1");
 		bindAndStart();
+		this.node.cluster().topic("prices", Codec.string());
 		this.node.cluster().jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (time) -> {
 		});
 		Set<String> found = new HashSet<>();

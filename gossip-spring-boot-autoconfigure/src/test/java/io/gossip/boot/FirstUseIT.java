@@ -88,7 +88,7 @@ class FirstUseIT {
 			ClusterValues.(get|all|entries|put|remove)      JOINED returns .*
 			ClusterValues.*Async                            STOPPED fails with IllegalState.*ApplicationRunner.*
 			Supplier.get                                    JOINED returns Flags.count=0.
-			Topic.(publish|send)                            STOPPED throws IllegalState.*ApplicationRunner.*
+			Topic.(publish|publishToAll|send)               STOPPED throws IllegalState.*ApplicationRunner.*
 			Topic.*Async                                    STOPPED fails with IllegalState.*ApplicationRunner.*
 			ClusterJobs.(runNow|pause|resume)               STOPPED throws IllegalState.*not during its startup.*
 			ClusterJobs.runNowAsync                         STOPPED fails with IllegalState.*not during its startup.*

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntSupplier;
 
 import io.gossip.diagnostics.Diagnostics;
 
@@ -29,6 +30,8 @@ public final class Counters {
 	private final AtomicLongArray updates = new AtomicLongArray(UpdateSource.values().length);
 
 	private final Map<String, JobCounts> jobs = new ConcurrentSkipListMap<>();
+
+	private final Map<String, IntSupplier> topicQueues = new ConcurrentSkipListMap<>();
 
 	private volatile Listener[] listeners = {};
 
@@ -121,6 +124,19 @@ public final class Counters {
 		}
 	}
 
+	/** Adds the length of a topic's queue. Any thread may call this method. */
+	public void addTopic(String name, IntSupplier queued) {
+		if (this.topicQueues.putIfAbsent(name, queued) == null) {
+			for (Listener listener : this.listeners) {
+				listener.onNewTopic(name, queued);
+			}
+		}
+	}
+
+	public Map<String, IntSupplier> topicQueues() {
+		return Collections.unmodifiableMap(this.topicQueues);
+	}
+
 	/** Adds the counters of a job. Any thread may call this method. */
 	public void addJob(String name) {
 		if (this.jobs.putIfAbsent(name, new JobCounts(new AtomicLong(), new AtomicLong())) == null) {
@@ -180,6 +196,10 @@ public final class Counters {
 		}
 
 		default void onStall(long nanos) {
+		}
+
+		/** Called on the thread that creates the topic. */
+		default void onNewTopic(String name, IntSupplier queued) {
 		}
 
 		/** Called on the thread that declares the job. */

@@ -15,6 +15,7 @@ import io.gossip.internal.gauges.NodeGauges;
 import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.support.Warning;
+import io.gossip.internal.text.Names;
 import io.gossip.internal.topics.Messenger;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the features that outlive a restart to the engine of the current run. */
 record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, NodeGauges.Node {
+
+	private static final int MAX_CAUSE_BYTES = 500;
 
 	@Override
 	public void checkJoined(String action) {
@@ -87,6 +90,17 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 						+ " are lost, because this node could not take them in time. Check whether its listeners"
 						+ " keep up with the publisher, and whether it was paused or cut off.");
 		}
+	}
+
+	@Override
+	public void reportUndecodable(String topic, Member sender, Throwable cause) {
+		this.node.components.counters().countDrop(DropReason.MESSAGE_LOST);
+		String text = "A message of topic '" + topic + "' from " + sender.name() + " cannot be decoded, and is lost."
+				+ " Check that all members know its type, and use compatible codecs.";
+		// The cause may quote the payload.
+		this.node.components.warnings()
+			.raise(Warning.MESSAGES_UNDECODABLE, topic, text,
+					text + " The cause is " + Names.cut(cause.toString(), MAX_CAUSE_BYTES).replaceAll("\\R\\s*", " "));
 	}
 
 	@Override

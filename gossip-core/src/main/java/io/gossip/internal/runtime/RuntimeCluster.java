@@ -54,7 +54,9 @@ final class RuntimeCluster implements GossipCluster {
 
 	@Override
 	public <T> Topic<T> topic(String name, Codec<T> codec) {
-		return this.node.components.topics().topic(name, codec);
+		Topic<T> topic = this.node.components.topics().topic(name, codec);
+		this.node.components.counters().addTopic(name, () -> this.node.components.topics().queued(name));
+		return topic;
 	}
 
 	@Override

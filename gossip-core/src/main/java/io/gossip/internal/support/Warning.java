@@ -148,6 +148,9 @@ public enum Warning {
 	/** Messages of one of the application's topics are known to be lost. */
 	MESSAGES_LOST(Duration.ofMinutes(2)),
 
+	/** A codec has rejected messages of a topic. */
+	MESSAGES_UNDECODABLE(Duration.ofMinutes(10)),
+
 	/** Events are being merged, because the listeners are too slow. */
 	EVENTS_MERGED(Duration.ofMinutes(2)),
 

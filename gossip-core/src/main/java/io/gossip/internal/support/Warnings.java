@@ -53,8 +53,16 @@ public final class Warnings {
 	 * @param text the problem and what to do
 	 */
 	public void raise(Warning kind, String subject, String text) {
-		if (put(kind, subject, text, text, false)) {
-			log(text);
+		raise(kind, subject, text, text);
+	}
+
+	/**
+	 * Raises a warning with confidential details, for the log and
+	 * {@link #detailedTexts()}.
+	 */
+	public void raise(Warning kind, String subject, String text, String detailed) {
+		if (put(kind, subject, text, detailed, false)) {
+			log(detailed);
 		}
 	}
 

@@ -49,4 +49,7 @@ public interface Messenger {
 	 */
 	void reportLost(String topic, Member publisher, long count, boolean isUnreachable);
 
+	/** Counts a message as lost, and warns. Any thread may call this method. */
+	void reportUndecodable(String topic, Member sender, Throwable cause);
+
 }

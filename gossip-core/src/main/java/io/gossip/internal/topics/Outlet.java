@@ -48,9 +48,15 @@ final class Outlet {
 	}
 
 	/** Returns false if the caller has to wait for the node thread itself. */
-	boolean offer(byte[] payload) {
+	synchronized boolean offer(byte[] payload, boolean isToAll) {
 		// That call throws the right exception in these cases.
-		return !Thread.currentThread().isInterrupted() && !this.scheduler.isNodeThread() && add(payload, null, null);
+		if (Thread.currentThread().isInterrupted() || this.scheduler.isNodeThread() || !add(payload, null, null)) {
+			return false;
+		}
+		if (isToAll) {
+			this.waiting.getLast().toAll.add(payload);
+		}
+		return true;
 	}
 
 	/**
@@ -150,6 +156,9 @@ final class Outlet {
 
 		final List<byte[]> payloads = new ArrayList<>();
 
+		/** Those of the payloads that this node's listeners get too. */
+		final List<byte[]> toAll = new ArrayList<>();
+
 		final List<CompletableFuture<Void>> loopResults = new ArrayList<>();
 
 		final List<Runnable> onDelay = new ArrayList<>();
@@ -157,6 +166,15 @@ final class Outlet {
 		private final List<CompletableFuture<Void>> results = new ArrayList<>();
 
 		private int cost;
+
+		static Batch of(byte[] payload, boolean isToAll) {
+			Batch batch = new Batch();
+			batch.payloads.add(payload);
+			if (isToAll) {
+				batch.toAll.add(payload);
+			}
+			return batch;
+		}
 
 	}
 

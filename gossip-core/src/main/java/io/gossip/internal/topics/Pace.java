@@ -106,13 +106,19 @@ final class Pace {
 
 	private void askAboutLastStep() {
 		this.isQuestionDue = false;
-		this.subscribers.lacking(this.steps.getLast()).forEach(this.subscribers::ask);
+		lacking(this.steps.getLast()).forEach(this.subscribers::ask);
 	}
 
-	/** Renews the credit for a caller that must not wait. */
-	void renew() {
-		this.outlet.setCredit(findFreeBytes());
-		limitCredit();
+	/** Renews the credit for a call that has found none, and completes that call. */
+	void renew(boolean isLoop, CompletableFuture<Void> call) {
+		if (isLoop) {
+			await(call);
+		}
+		else {
+			this.outlet.setCredit(findFreeBytes());
+			limitCredit();
+			call.complete(null);
+		}
 	}
 
 	/**
@@ -123,7 +129,7 @@ final class Pace {
 	}
 
 	/** Completes the call of a loop once the subscribers permit more messages. */
-	void renew(CompletableFuture<Void> call) {
+	private void await(CompletableFuture<Void> call) {
 		if (this.waiting.isEmpty()) {
 			this.heldNanos = isInBurst(this.scheduler.nanoTime()) ? this.heldNanos : 0;
 			this.waitingSinceNanos = this.scheduler.nanoTime();
@@ -144,8 +150,12 @@ final class Pace {
 		return nowNanos - this.waitingSinceNanos < BURST_GAP_NANOS;
 	}
 
+	private List<Member> lacking(Step step) {
+		return this.subscribers.lacking(step, this.bytes - step.bytes);
+	}
+
 	private boolean isTaken(Step step) {
-		return this.subscribers.lacking(step).isEmpty();
+		return lacking(step).isEmpty();
 	}
 
 	private int findFreeBytes() {
@@ -199,7 +209,7 @@ final class Pace {
 
 	/** Returns those that hold the topic up, and forgives those that have caught up. */
 	private List<Member> findSlow() {
-		List<Member> lacking = this.subscribers.lacking(this.steps.getFirst());
+		List<Member> lacking = lacking(this.steps.getFirst());
 		this.leftBehind.retainAll(lacking);
 		return lacking.stream().filter((member) -> !this.leftBehind.contains(member)).toList();
 	}
@@ -207,7 +217,7 @@ final class Pace {
 	private void poll() {
 		if (!this.stages.isEmpty()) {
 			this.stagePolls++;
-			this.subscribers.lacking(this.steps.getFirst()).forEach(this.subscribers::ask);
+			lacking(this.steps.getFirst()).forEach(this.subscribers::ask);
 			reviewStages();
 		}
 		if (this.waiting.isEmpty()) {
@@ -256,11 +266,14 @@ final class Pace {
 
 	}
 
-	/** The members that get the topic's messages directly. */
+	/** The members that get the topic's messages directly, which may include this one. */
 	interface Subscribers {
 
-		/** Returns those that are not known to have taken a step. */
-		List<Member> lacking(Step step);
+		/**
+		 * Returns those that are not known to have taken a step.
+		 * @param laterBytes how much has been published since
+		 */
+		List<Member> lacking(Step step, long laterBytes);
 
 		/** Asks one of them how far it has come. */
 		void ask(Member subscriber);

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.gossip.Member;
 import io.gossip.MemberEvent;
@@ -87,23 +88,9 @@ final class Publisher {
 		publish(feedOf(channel), List.of(payload));
 	}
 
-	/**
-	 * Publishes a message whose caller has found no credit, and renews that.
-	 * @param mayWait whether the call may complete only once the subscribers are close
-	 */
-	void publish(TopicChannel channel, byte[] payload, Outlet outlet, boolean mayWait, CompletableFuture<Void> call) {
-		Pace pace = publishPaced(channel, outlet, List.of(payload));
-		if (mayWait) {
-			pace.renew(call);
-		}
-		else {
-			pace.renew();
-			call.complete(null);
-		}
-	}
-
 	/** Publishes messages of an application's topic, in one frame if they go over TCP. */
-	Pace publishPaced(TopicChannel channel, Outlet outlet, List<byte[]> payloads) {
+	Pace publish(TopicChannel channel, Outlet outlet, Outlet.Batch batch) {
+		List<byte[]> payloads = batch.payloads;
 		Feed feed = feedOf(channel);
 		Pace pace = feed.pace;
 		if (pace == null) {
@@ -118,6 +105,7 @@ final class Publisher {
 			outlet.setCredit(0);
 			payloads.forEach((payload) -> publish(feed, List.of(payload)));
 		}
+		batch.toAll.forEach(channel::deliverOwn);
 		pace.onPublished(payloads, feed.history.next(), feed.version);
 		return pace;
 	}
@@ -329,16 +317,20 @@ final class Publisher {
 		}
 
 		@Override
-		public List<Member> lacking(Pace.Step step) {
-			return Objects.requireNonNullElse(directAudience(this.feed), List.<Member>of())
+		public List<Member> lacking(Pace.Step step, long laterBytes) {
+			Stream<Member> others = Objects.requireNonNullElse(directAudience(this.feed), List.<Member>of())
 				.stream()
-				.filter((member) -> Publisher.this.summaries.lacks(member, this.feed.channel.name(), step))
+				.filter((member) -> Publisher.this.summaries.lacks(member, this.feed.channel.name(), step));
+			return (this.feed.channel.isBehindItself(laterBytes)
+					? Stream.concat(others, Stream.of(Publisher.this.messenger.self())) : others)
 				.toList();
 		}
 
 		@Override
 		public void ask(Member subscriber) {
-			Publisher.this.summaries.send(subscriber);
+			if (!subscriber.equals(Publisher.this.messenger.self())) {
+				Publisher.this.summaries.send(subscriber);
+			}
 		}
 
 		/** All topics share the connections, and gossip has a rate limit of its own. */

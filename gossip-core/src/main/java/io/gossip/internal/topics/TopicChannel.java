@@ -56,6 +56,11 @@ final class TopicChannel extends ListenerQueue<Object> {
 	/** How many there have ever been. */
 	private final AtomicInteger messageListeners = new AtomicInteger();
 
+	private final OwnMessages own;
+
+	/** Only the lane of the listeners uses it. */
+	private @Nullable GossipMessage lastUndecodable;
+
 	private long queuedBytes;
 
 	private long inboxBytes;
@@ -73,6 +78,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 		this.scheduler = scheduler;
 		this.messenger = messenger;
 		this.budget = budget;
+		this.own = new OwnMessages(budget);
 		this.maxQueued = maxQueued;
 		this.audience = audience;
 		this.sinceNanos = scheduler.nanoTime();
@@ -90,7 +96,20 @@ final class TopicChannel extends ListenerQueue<Object> {
 				listener.accept(message,
 						(this.messageListeners.get() > 1) ? message.payload().clone() : message.payload());
 			}
+			else if (event instanceof OwnMessages.Entry(GossipMessage message)) {
+				listener.accept(message, message.payload().clone());
+			}
 		});
+	}
+
+	/** Reports a message as lost, once for all listeners. Called by one of them. */
+	@SuppressWarnings("ReferenceEquality") // two messages can have the same content
+	void onUndecodable(GossipMessage message, Throwable cause) {
+		if (message != this.lastUndecodable) {
+			this.lastUndecodable = message;
+			report(MessagesMissed.Cause.LOST, message.origin());
+			this.messenger.reportUndecodable(this.name, message.origin(), cause);
+		}
 	}
 
 	boolean isOfCache() {
@@ -160,14 +179,18 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	synchronized boolean hasRoom() {
-		boolean hasRoom = queued() < this.maxQueued && this.queuedBytes < this.budget.limit(MAX_QUEUED_BYTES);
+		boolean hasRoom = queuedOfOthers() < this.maxQueued && this.queuedBytes < this.budget.limit(MAX_QUEUED_BYTES);
 		this.wasFull |= !hasRoom;
 		return hasRoom;
 	}
 
+	private int queuedOfOthers() {
+		return queued() - this.own.count();
+	}
+
 	/** The last messages of leaving publishers may exceed the limits by one history. */
 	synchronized boolean hasReserve() {
-		return queued() - this.maxQueued < History.MAX_BYTES / History.ENTRY_BYTES
+		return queuedOfOthers() - this.maxQueued < History.MAX_BYTES / History.ENTRY_BYTES
 				&& this.queuedBytes - MAX_QUEUED_BYTES < History.MAX_BYTES;
 	}
 
@@ -208,6 +231,23 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	void deliver(Member publisher, byte[] payload) {
 		publish(new GossipMessage(publisher, this.name, payload, GossipMessage.Kind.BROADCAST));
+	}
+
+	/** Queues a message that this node has just published. */
+	void deliverOwn(byte[] payload) {
+		Member self = this.messenger.self();
+		if (!publish(
+				new OwnMessages.Entry(new GossipMessage(self, this.name, payload, GossipMessage.Kind.BROADCAST)))) {
+			this.messenger.reportLost(this.name, self, 1, /* isUnreachable= */ false);
+		}
+	}
+
+	/**
+	 * Returns whether this node's listeners are far behind even without its newest
+	 * messages.
+	 */
+	synchronized boolean isBehindItself(long newestBytes) {
+		return this.own.excessBytes() > newestBytes;
 	}
 
 	/**
@@ -256,6 +296,13 @@ final class TopicChannel extends ListenerQueue<Object> {
 	/** Beyond the limit, consecutive reports are merged into one about any member. */
 	@Override
 	protected boolean add(ArrayDeque<Object> waiting, Object event) {
+		boolean wasLosing = this.own.isLosing();
+		if (event instanceof OwnMessages.Entry entry && !this.own.admit(entry)) {
+			if (!wasLosing) {
+				waiting.add(new MessagesMissed(this.name, MessagesMissed.Cause.LOST, entry.message().origin()));
+			}
+			return false;
+		}
 		if (event instanceof MessagesMissed missed && !hasRoom() && waiting.peekLast() instanceof MessagesMissed) {
 			waiting.removeLast();
 			return waiting.add(new MessagesMissed(this.name, missed.cause(), null));
@@ -266,13 +313,17 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	@Override
 	protected void taken(Object event) {
+		if (event instanceof OwnMessages.Entry entry) {
+			this.own.onTaken(entry);
+			return;
+		}
 		countQueued(-bytesOf(event));
 		Receipt receipt = this.receipts.poll();
 		if (receipt != null) {
 			this.scheduler.execute(receipt.reply);
 		}
 		// A fast publisher would outrun its history while the inboxes wait for a timer.
-		if (this.wasFull && queued() <= this.maxQueued / 2
+		if (this.wasFull && queuedOfOthers() <= this.maxQueued / 2
 				&& this.queuedBytes <= this.budget.limit(MAX_QUEUED_BYTES) / 2) {
 			this.wasFull = false;
 			this.scheduler.execute(this::onRoom);

@@ -57,15 +57,29 @@ final class TopicHandle<T> implements Topic<T> {
 
 	@Override
 	public void publish(T payload) {
-		byte[] bytes = encode(payload);
+		publish(encode(payload), /* isToAll= */ false);
+	}
+
+	@Override
+	public void publishToAll(T payload) {
+		if (Thread.currentThread().isInterrupted()) {
+			throw new GossipException(
+					"The message for " + this + " was not published, because the thread is interrupted");
+		}
+		publish(encode(payload), /* isToAll= */ true);
+	}
+
+	private void publish(byte[] bytes, boolean isToAll) {
 		Outlet own = this.outlet;
 		if (own == null) {
-			this.node.calls.call(publication(bytes));
+			this.node.calls.call(publication(bytes, isToAll));
 			return;
 		}
 		boolean isLoop = this.node.loops.count(bytes.length);
-		if (!own.offer(bytes)) {
-			this.node.calls.<Void>call((result) -> publisher().publish(this.channel, bytes, own, isLoop, result));
+		if (!own.offer(bytes, isToAll)) {
+			this.node.calls
+				.<Void>call((result) -> publisher().publish(this.channel, own, Outlet.Batch.of(bytes, isToAll))
+					.renew(isLoop, result));
 			this.node.loops.onWaited();
 		}
 	}
@@ -75,7 +89,7 @@ final class TopicHandle<T> implements Topic<T> {
 		byte[] bytes = encode(payload);
 		Outlet own = this.outlet;
 		if (own == null) {
-			return callAsync(publication(bytes), bytes);
+			return callAsync(publication(bytes, /* isToAll= */ false), bytes);
 		}
 		boolean isLoop = this.node.loops.count(bytes.length);
 		return this.node.calls.enqueue((result, release) -> own.add(bytes, result, isLoop ? release : null), this.limit,
@@ -94,8 +108,13 @@ final class TopicHandle<T> implements Topic<T> {
 		return this.node.publisher.apply(name());
 	}
 
-	private NodeCalls.Call<Void> publication(byte[] bytes) {
-		return NodeCalls.Call.of(() -> publisher().publish(this.channel, bytes));
+	private NodeCalls.Call<Void> publication(byte[] bytes, boolean isToAll) {
+		return NodeCalls.Call.of(() -> {
+			publisher().publish(this.channel, bytes);
+			if (isToAll) {
+				this.channel.deliverOwn(bytes);
+			}
+		});
 	}
 
 	@Override
@@ -135,19 +154,18 @@ final class TopicHandle<T> implements Topic<T> {
 	@Override
 	public Subscription subscribe(Consumer<? super TopicMessage<T>> listener) {
 		Objects.requireNonNull(listener, "listener");
-		return this.channel.subscribeToMessages((message, bytes) -> listener.accept(new TopicMessage<>(name(),
-				message.origin(), decode(message, bytes), message.kind() == GossipMessage.Kind.DIRECT)));
-	}
-
-	private T decode(GossipMessage message, byte[] bytes) {
-		try {
-			return Objects.requireNonNull(this.codec.decode(bytes), "the codec returned null");
-		}
-		catch (Throwable ex) {
-			this.channel.report(MessagesMissed.Cause.LOST, message.origin());
-			throw new GossipException("Cannot decode a message of topic '" + name() + "' from " + message.origin()
-					+ ". Check that all members use compatible codecs for this topic.", ex);
-		}
+		return this.channel.subscribeToMessages((message, bytes) -> {
+			T payload;
+			try {
+				payload = Objects.requireNonNull(this.codec.decode(bytes), "the codec returned null");
+			}
+			catch (Throwable ex) {
+				this.channel.onUndecodable(message, ex);
+				return;
+			}
+			listener.accept(
+					new TopicMessage<>(name(), message.origin(), payload, message.kind() == GossipMessage.Kind.DIRECT));
+		});
 	}
 
 	@Override

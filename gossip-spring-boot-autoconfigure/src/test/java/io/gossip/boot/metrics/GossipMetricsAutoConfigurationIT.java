@@ -3,6 +3,7 @@ package io.gossip.boot.metrics;
 import java.time.Duration;
 
 import io.gossip.ClusterJobs;
+import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
@@ -43,6 +44,7 @@ class GossipMetricsAutoConfigurationIT {
 			MeterRegistry registry = context.getBean(MeterRegistry.class);
 			context.getBean(ClusterJobs.class).scheduleAtFixedRate("report", Duration.ofDays(1), (time) -> {
 			});
+			context.getBean(GossipCluster.class).topic("prices", Codec.string());
 			TestNode.await("the name of the node", () -> registry.find("gossip.node").gauge() != null);
 			TestNode.await("the meters of the job", () -> registry.find("gossip.jobs.lateness").timer() != null);
 			assertThat(GossipMeters.values()).isNotEmpty()
