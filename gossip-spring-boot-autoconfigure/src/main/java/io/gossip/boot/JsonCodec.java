@@ -3,6 +3,7 @@ package io.gossip.boot;
 import io.gossip.Codec;
 import io.gossip.TopicMessage;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.Assert;
@@ -42,17 +43,24 @@ public final class JsonCodec {
 	 * leaves missing ones null, zero or false. Jackson modules on the class path, such as
 	 * that for Kotlin, apply. The application's {@code spring.jackson.*} properties do
 	 * not, so that different services understand each other.
+	 *
+	 * <p>
+	 * A sealed type that Jackson could not read otherwise is sent with the simple name of
+	 * its subtype in the property {@code @type}. A time keeps its offset.
+	 * @throws IllegalArgumentException if the type is abstract and would be sent as
+	 * <code>{}</code>, or if two subtypes of a sealed type have the same name
 	 * @throws IllegalStateException if Jackson 3 is not on the classpath
 	 */
 	public static <T> Codec<T> of(Class<T> type) {
 		Assert.state(ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", JsonCodec.class.getClassLoader()),
 				"JsonCodec needs Jackson 3: add org.springframework.boot:spring-boot-starter-jackson");
-		return of(type,
-				JsonMapper.builder()
-					.findAndAddModules()
-					.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-							DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-					.build());
+		JsonMapper mapper = JsonMapper.builder()
+			.findAndAddModules()
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+			.build();
+		return of(type, SealedTypes.addTo(mapper, type));
 	}
 
 	/** Returns a codec that uses the given mapper, such as the application's own. */

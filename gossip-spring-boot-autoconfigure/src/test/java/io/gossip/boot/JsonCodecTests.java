@@ -5,18 +5,33 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.gossip.Codec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 class JsonCodecTests {
@@ -46,6 +61,75 @@ class JsonCodecTests {
 		assertThat(decode("{}")).isEqualTo(new Price(null, 0, false));
 	}
 
+	private static <T> String roundTrip(Class<T> type, T payload) {
+		byte[] bytes = JsonCodec.of(type).encode(payload);
+		assertThat(JsonCodec.of(type).decode(bytes)).usingRecursiveComparison()
+			.withStrictTypeChecking()
+			.isEqualTo(payload);
+		return new String(bytes, StandardCharsets.UTF_8);
+	}
+
+	@Test
+	void aSealedPayloadTravelsByTheSimpleNamesOfItsSubtypes() {
+		assertThat(roundTrip(BidEvent.class, new Placed(5, new Automatic())))
+			.isEqualTo("{\"@type\":\"Placed\",\"cents\":5,\"reason\":{\"@type\":\"Automatic\"}}");
+		assertThat(roundTrip(BidEvent.class, new Closed())).isEqualTo("{\"@type\":\"Closed\"}");
+		assertThat(roundTrip(BidEvent.class, Notice.SOLD)).isEqualTo("[\"Notice\",\"SOLD\"]");
+		assertThat(roundTrip(Shape.class, new Circle("c"))).contains("Circle");
+	}
+
+	@Test
+	void aSealedComponentTravelsWhereverItIsNested() {
+		Placed placed = new Placed(5, new Manual("kim"));
+		Log log = new Log(List.of(placed, new Closed()), Map.of("a", Notice.UNSOLD), Optional.of(new Automatic()),
+				placed);
+		assertThat(JsonCodec.of(Log.class).decode(JsonCodec.of(Log.class).encode(log))).isEqualTo(log);
+		assertThat(roundTrip(Parcel.class, new Parcel(new Box<>(new Automatic())))).contains("Box", "Automatic");
+		assertThat(roundTrip(Named.class, new Named.Two(new Automatic()))).contains("kind", "Automatic");
+	}
+
+	@Test
+	void whatJacksonReadsByItselfKeepsItsBytes() {
+		Readable all = new Readable(ZoneId.of("Europe/Berlin"), ByteBuffer.wrap(new byte[] { 1 }), new Created.One(1),
+				new Aliased.One(2), new Named.One(3), new Manual("kim"), List.of(new Closed()));
+		Map.of(Readable.class, all, ZoneId.class, all.zone(), ByteBuffer.class, all.bytes(), Created.class,
+				all.created(), Aliased.class, all.aliased(), Named.class, all.named(), Closed.class, new Closed(),
+				Object.class, "text", List.class, List.of(1))
+			.forEach(JsonCodecTests::assertThatItKeepsItsBytes);
+	}
+
+	private static <T> void assertThatItKeepsItsBytes(Class<T> type, Object payload) {
+		byte[] plain = JsonMapper.shared().writerFor(type).writeValueAsBytes(payload);
+		assertThat(JsonCodec.of(type).encode(type.cast(payload))).asString()
+			.isEqualTo(new String(plain, StandardCharsets.UTF_8));
+		assertThat(JsonCodec.of(type).decode(plain)).isEqualTo(payload);
+	}
+
+	@Test
+	void anInterfaceWithGettersCanBePublished() {
+		assertThat(JsonCodec.of(Priced.class).encode(() -> 3)).asString().isEqualTo("{\"cents\":3}");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Marker.class, Twins.class, Cradle.class })
+	void aTypeWhoseMessagesCouldNotBeToldApartIsRefused(Class<?> type) {
+		assertThatIllegalArgumentException().isThrownBy(() -> JsonCodec.of(type))
+			.withMessageContainingAll("@JsonTypeInfo", (type == Marker.class) ? "Marker" : "'Same'");
+	}
+
+	@Test
+	void aTimeKeepsItsOffsetButNotTheNameOfItsZone() {
+		OffsetDateTime time = OffsetDateTime.parse("2027-03-01T00:30+01:00");
+		Codec<Due> dues = JsonCodec.of(Due.class);
+		assertThat(dues.decode(dues.encode(new Due(time, time.atZoneSameInstant(ZoneId.of("Europe/Berlin"))))))
+			.isEqualTo(new Due(time, time.toZonedDateTime()));
+	}
+
+	@Test
+	void aGivenMapperNamesNoSubtypes() {
+		assertThat(JsonCodec.of(BidEvent.class, JsonMapper.shared()).encode(new Closed())).asString().isEqualTo("{}");
+	}
+
 	@Test
 	void aGivenMapperDecidesTheFormat() {
 		Codec<Price> own = JsonCodec.of(Price.class,
@@ -71,6 +155,148 @@ class JsonCodecTests {
 	}
 
 	record Price(@Nullable String item, int netCents, boolean onSale) {
+	}
+
+	sealed interface BidEvent {
+
+	}
+
+	record Placed(int cents, Reason reason) implements BidEvent {
+	}
+
+	sealed interface Ended extends BidEvent {
+
+	}
+
+	record Closed() implements Ended {
+	}
+
+	enum Notice implements Ended {
+
+		SOLD {
+		},
+		UNSOLD {
+		}
+
+	}
+
+	sealed interface Reason {
+
+	}
+
+	record Manual(String user) implements Reason {
+	}
+
+	record Automatic() implements Reason {
+	}
+
+	record Box<T>(T content) implements Wrapper<T> {
+	}
+
+	sealed interface Wrapper<T> {
+
+	}
+
+	record Log(List<BidEvent> all, Map<String, Ended> ends, Optional<Reason> reason, Placed first) {
+	}
+
+	record Parcel(Wrapper<Reason> wrapper) {
+	}
+
+	abstract static sealed class Shape {
+
+		private final String name;
+
+		Shape(String name) {
+			this.name = name;
+		}
+
+		public String getName() {
+			return this.name;
+		}
+
+	}
+
+	static final class Circle extends Shape {
+
+		@JsonCreator
+		Circle(@JsonProperty("name") String name) {
+			super(name);
+		}
+
+	}
+
+	sealed interface Created {
+
+		@JsonCreator
+		static Created of(@JsonProperty("id") int id) {
+			return new One(id);
+		}
+
+		@JsonProperty
+		int id();
+
+		record One(int id) implements Created {
+		}
+
+	}
+
+	@JsonDeserialize(as = Aliased.One.class)
+	sealed interface Aliased {
+
+		@JsonProperty
+		int id();
+
+		record One(int id) implements Aliased {
+		}
+
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+	sealed interface Named {
+
+		@JsonTypeName("one")
+		record One(int id) implements Named {
+		}
+
+		record Two(Reason reason) implements Named {
+		}
+
+	}
+
+	record Readable(ZoneId zone, ByteBuffer bytes, Created created, Aliased aliased, Named named,
+			@JsonDeserialize(as = Manual.class) Reason reason,
+			@JsonDeserialize(contentAs = Closed.class) List<Ended> ends) {
+	}
+
+	interface Marker {
+
+	}
+
+	interface Priced {
+
+		int getCents();
+
+	}
+
+	sealed interface Twins {
+
+		interface Left {
+
+			record Same() implements Twins {
+			}
+
+		}
+
+		record Same() implements Twins {
+		}
+
+	}
+
+	record Cradle(List<Twins> twins) {
+	}
+
+	record Due(OffsetDateTime time, ZonedDateTime zoned) {
 	}
 
 }

@@ -15,6 +15,14 @@ import org.springframework.context.annotation.Bean
 
 data class Stock(val isAvailable: Boolean)
 
+sealed class Change(val item: String) {
+
+	class Sold(item: String, val count: Int) : Change(item)
+
+	data object Cleared : Change("all")
+
+}
+
 @JvmRecord
 data class Checkout(val limit: Int)
 
@@ -32,6 +40,14 @@ class KotlinTests {
 	fun aDataClassSurvivesTheJsonCodec() {
 		val codec = JsonCodec.of(Stock::class.java)
 		assertThat(codec.decode(codec.encode(Stock(true)))).isEqualTo(Stock(true))
+	}
+
+	@Test
+	fun aSealedClassWithAPropertyAndAnObjectSurvivesTheJsonCodec() {
+		val codec = JsonCodec.of(Change::class.java)
+		val sold = codec.decode(codec.encode(Change.Sold("tea", 2))) as Change.Sold
+		assertThat(sold.item to sold.count).isEqualTo("tea" to 2)
+		assertThat(codec.decode(codec.encode(Change.Cleared))).isSameAs(Change.Cleared)
 	}
 
 	@Test
