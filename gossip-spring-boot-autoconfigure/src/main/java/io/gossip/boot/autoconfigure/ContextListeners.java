@@ -14,6 +14,7 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.ResolvableType;
 
 /**
  * Multicasts events to the listeners of one application context and reports their
@@ -37,8 +38,14 @@ final class ContextListeners {
 		this.beanNames = context.getBeanNamesForType(ApplicationListener.class, true, false);
 	}
 
-	/** Warns of the listeners that expect events of the node, but will get none. */
-	void warnOfUnreachable() {
+	/**
+	 * Warns of the listeners that expect events of the node, but will get none.
+	 * @param payloads the payload types of the {@code Topic} beans in this context or a
+	 * child
+	 * @param arePartial whether this context publishes the messages of further beans
+	 * itself
+	 */
+	void warnOfUnreachable(List<ResolvableType> payloads, boolean arePartial) {
 		if (this.context instanceof AbstractApplicationContext listening) {
 			List<ApplicationListener<?>> registered = new ArrayList<>();
 			try {
@@ -47,7 +54,8 @@ final class ContextListeners {
 			catch (ConcurrentModificationException ex) {
 				// Another thread is adding a listener. The beans are still found by name.
 			}
-			new UnreachableListeners(this.services).check(listening.getBeanFactory(), this.beanNames, registered);
+			new UnreachableListeners(this.services, payloads, arePartial).check(listening.getBeanFactory(),
+					this.beanNames, registered);
 		}
 	}
 

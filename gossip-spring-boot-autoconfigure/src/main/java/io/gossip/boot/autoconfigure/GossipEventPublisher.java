@@ -71,6 +71,9 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 
 	private final List<Source> sources = new CopyOnWriteArrayList<>();
 
+	/** Those of the {@code Topic} beans. */
+	private final List<ResolvableType> payloadTypes = new CopyOnWriteArrayList<>();
+
 	private final CountDownLatch refreshed = new CountDownLatch(1);
 
 	/** The events that are being published, for which {@link #close()} waits. */
@@ -134,6 +137,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 		ResolvableType declared = beans.containsBeanDefinition(beanName)
 				? beans.getMergedBeanDefinition(beanName).getResolvableType().as(Topic.class).getGeneric()
 				: ResolvableType.NONE;
+		this.payloadTypes.add(declared);
 		Consumer<Object> source = newSource();
 		Subscription messages = topic.subscribe((message) -> {
 			ResolvableType payload = (declared.resolve() != null) ? declared
@@ -157,7 +161,8 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 			for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
 				this.listeners.add(new ContextListeners(each, this.node.services()));
 			}
-			this.listeners.forEach(ContextListeners::warnOfUnreachable);
+			this.listeners.forEach((each) -> each.warnOfUnreachable(this.payloadTypes,
+					!this.definesNode && !each.equals(this.listeners.getFirst())));
 			this.refreshed.countDown();
 			this.sources.forEach((source) -> this.node.services().newTaskQueue().execute(source::release));
 		}
