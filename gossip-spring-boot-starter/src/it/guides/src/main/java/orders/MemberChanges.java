@@ -1,7 +1,10 @@
 package orders;
 
+import io.gossip.MemberEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import org.springframework.context.event.EventListener;
 
 class MemberChanges {
 

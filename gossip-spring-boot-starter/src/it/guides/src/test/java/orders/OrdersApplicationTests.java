@@ -8,6 +8,7 @@ import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
+import io.gossip.Topic;
 import io.gossip.boot.JsonCodec;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +24,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEventPublisher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests of an application, as the documents show them. The build puts each block in
@@ -50,6 +52,8 @@ class OrdersApplicationTests {
 	}
 
 	// docs: MemberEvent.Failed(member
+
+	// docs: void aPriceIsLogged
 
 	// docs: void resetFlags
 

@@ -2,12 +2,14 @@ package shop;
 
 import java.io.IOException;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.gossip.Codec;
-import io.gossip.GossipCluster;
 import io.gossip.Topic;
+import io.gossip.TopicMessage;
 
+import org.springframework.context.event.EventListener;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
@@ -15,27 +17,33 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 @RestController
 class NewsController {
 
-	private final Set<SseEmitter> clients = ConcurrentHashMap.newKeySet();
+	private final Set<BlockingQueue<String>> browsers = ConcurrentHashMap.newKeySet();
 
-	// docs: void announce(
+	private final Topic<String> news;
 
-	@GetMapping("/news")
-	SseEmitter connect() throws IOException {
-		SseEmitter client = new SseEmitter(0L);
-		this.clients.add(client);
-		client.send(SseEmitter.event().comment("connected"));
-		return client;
+	NewsController(Topic<String> news) {
+		this.news = news;
 	}
 
-	private void sendToOwnClients(String text) {
-		for (SseEmitter client : this.clients) {
+	// docs: queueForOwnBrowsers
+
+	@GetMapping("/news")
+	SseEmitter connect() {
+		SseEmitter emitter = new SseEmitter(0L);
+		BlockingQueue<String> queue = new ArrayBlockingQueue<>(100);
+		this.browsers.add(queue);
+		Thread.startVirtualThread(() -> {
 			try {
-				client.send(text);
+				emitter.send(SseEmitter.event().comment("connected"));
+				while (this.browsers.contains(queue)) {
+					emitter.send(queue.take());
+				}
 			}
-			catch (IOException ex) {
-				this.clients.remove(client);
+			catch (IOException | IllegalStateException | InterruptedException ex) {
+				this.browsers.remove(queue);
 			}
-		}
+		});
+		return emitter;
 	}
 
 }

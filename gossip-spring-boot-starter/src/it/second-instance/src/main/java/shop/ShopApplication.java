@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.gossip.ClusterJobs;
+import io.gossip.Codec;
+import io.gossip.GossipCluster;
 import io.gossip.Subscription;
+import io.gossip.Topic;
 import jakarta.servlet.http.HttpSession;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -22,6 +26,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ShopApplication {
 
 	final List<Instant> reports = new CopyOnWriteArrayList<>();
+
+	@Bean
+	Topic<String> news(GossipCluster cluster) {
+		return cluster.topic("shop.news", Codec.string());
+	}
 
 	@GetMapping("/visits")
 	int visits(HttpSession session) {

@@ -1,0 +1,2 @@
+fixtures = ["ChildProcess", "Postgres"]
+evaluate(new File(root, "gossip-spring-boot-starter/src/it/code-blocks.groovy"))
