@@ -28,7 +28,7 @@ class GossipPageIT {
 	private static final String BROWSER = "text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,"
 			+ "image/apng,*/*;q=0.8";
 
-	private static final int MAX_SOURCE_BYTES = 96 * 1024;
+	private static final int MAX_SOURCE_BYTES = 104 * 1024;
 
 	private static final Pattern FILE = Pattern.compile("(?:href|src)=\"([^\"]+/page/[^\"]+)\"");
 

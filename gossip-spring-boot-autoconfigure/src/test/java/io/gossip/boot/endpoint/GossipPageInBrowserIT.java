@@ -85,6 +85,36 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	void aFailureIsRedUntilItsReplacementHasJoinedWhichClaimsHealthOnlySinceItsStart() throws Exception {
+		String service = "--spring.application.name=orders";
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES, service);
+				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), service);
+				ConfigurableApplicationContext three = TestNode.run(Web.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), service)) {
+			TestNode.awaitAlive(two, 3);
+			open(one);
+			TestNode.crash(three, one);
+			browser.await("#headline.failed h2", " failed");
+			assertThat(browser.text("#figures .bad")).contains("2 of 3");
+			Instant failed = Instant.now();
+			TestNode.await("a later second", () -> Instant.now().getEpochSecond() > failed.getEpochSecond());
+			try (ConfigurableApplicationContext four = TestNode.web(Web.class, TestNode.DETECTING_CRASHES,
+					TestNode.seed(one), service)) {
+				browser.await("#headline.alive", "All 3 members are healthy");
+				assertThat(browser.text("#headline em")).matches(" Also: orders@\\S+ failed .*");
+				assertThat(browser.text("#figures > :first-child:not(.bad)")).contains("3 of 3");
+				assertThat(browser.evaluate("document.title").asString()).startsWith("All 3 members are healthy");
+				assertThat(browser.evaluate("document.querySelectorAll('#map .failed').length").asInt()).isZero();
+				browser.save(SCREENS.resolve("live-replaced.png"), false);
+				open(four);
+				browser.await("#headline.alive h2", "All 3 members healthy since this node started");
+			}
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
 	void thePageKeepsPollingIfTheJsonContainsNulls() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
 				"--management.endpoints.jackson.isolated-json-mapper=false")) {

@@ -21,7 +21,7 @@ class PageModelIT {
 	/** Reads the answer about twelve members, and can change members before that. */
 	private static final String PRELUDE = """
 			(async () => {
-				const { figures, look, matches, read } = await import('./gossip/page/model.js');
+				const { figures, look, matching, read } = await import('./gossip/page/model.js');
 				const { jobs } = await import('./gossip/page/sheets.js');
 				const { times } = await import('./gossip/page/times.js');
 				const { tiles } = await import('./gossip/page/tiles.js');
@@ -104,7 +104,7 @@ class PageModelIT {
 	}
 
 	@Test
-	void aFailureCountsForAsLongAsTheMapShowsIt() {
+	void aFailureCountsForTenMinutes() {
 		String script = """
 				allAlive();
 				Object.assign(answer.members[0], { state: 'FAILED', since: ago(%d) });
@@ -112,11 +112,121 @@ class PageModelIT {
 				return [cluster.facts[0].title, figures(cluster)[0].value, figures(cluster)[0].of].join(' ');
 				""";
 		assertThat(evaluate(script.formatted(9))).isEqualTo("orders-1 failed 11 of 12");
-		assertThat(evaluate(script.formatted(11))).isEqualTo("orders-1 failed 11 of 12");
+		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are healthy 11 of 11");
+	}
+
+	/**
+	 * Members 0 and 4 are of the service orders, and failed five and three minutes ago.
+	 */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			orders, 1             | orders-2 failed; orders-1 failed 5 min ago
+			orders, 2; orders, 1  | All 12 members are healthy; 2 members failed earlier
+			orders, 4; orders, 3.5| orders-2 failed; orders-1 failed 5 min ago
+			orders, 6             | 2 members failed
+			quotes, 1             | 2 members failed
+			orders, 1, found      | 2 members failed
+			orders, 1, restart    | 2 members failed
+			orders, 1, Failed     | 2 members failed
+			""")
+	void eachFailureNeedsANewInstanceOfItsServiceThatJoinsLater(String joins, String facts) {
+		assertThat(evaluate("""
+				allAlive();
+				Object.assign(answer.members[0], { state: 'FAILED', since: ago(5), zone: 'a' });
+				Object.assign(answer.members[4], { state: 'FAILED', since: ago(3), zone: 'b' });
+				answer.events = '%s'.split('; ').flatMap((join, i) => {
+					const [service, minutes, change] = join.split(', ');
+					const event = { kind: 'Joined', id: `new-${i}`, member: `new-${i}`, time: ago(minutes) };
+					answer.members.push({ ...answer.members[1], id: event.id, name: event.member,
+						metadata: { 'gossip.service': service } });
+					return change === 'Failed' ? [{ ...event, kind: change, time: ago(2) }, event]
+				: [{ ...event, change }];
+				}).reverse();
+				return read(answer).facts.map(({ title }) => title).join('; ');
+				""".formatted(joins))).isEqualTo(facts);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "9, All 12 members healthy since this node started", "11, All 12 members are healthy" })
+	void aNewNodeClaimsHealthOnlySinceItsStart(int minutes, String title) {
+		assertThat(evaluate("""
+					allAlive();
+					answer.members.forEach(({ id, metadata }) => metadata['gossip.started'] =
+				ago(id === answer.node.id ? %d : 60));
+					return read(answer).facts[0].title;
+					""".formatted(minutes))).isEqualTo(title);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "undefined, interrupted started at 06:09:02 UTC", "30000, interrupted 30 s ago at 06:09:32 UTC" })
+	void aRunWithoutAKnownEndIsShownWithItsStart(String durationMillis, String expected) {
+		assertThat(evaluate("""
+				answer.jobs = [{ name: 'Sync.run', owner: 'orders-2',
+					lastRun: { outcome: 'INTERRUPTED', startTime: ago(1), instance: 'orders-1', durationMillis: %s } }];
+				return jobs(read(answer)).querySelector('[data-column="Last run"]').textContent;
+				""".formatted(durationMillis))).isEqualTo(expected + " on orders-1");
 	}
 
 	@Test
-	void anOldFailureGivesWayToNewsButStaysInTheHeadline() {
+	void aPauseWithoutAUserSaysWhereItWasRequested() {
+		assertThat(evaluate("""
+				answer.jobs = [{ name: 'Sync.run', owner: 'orders-1', pause: { since: ago(1), instance: 'orders-2' } }];
+				return jobs(read(answer)).querySelector('[data-column="Next run"]').textContent;
+				""")).isEqualTo("paused since 06:09:02 UTC, requested on orders-2");
+	}
+
+	@Test
+	void failedJobsStayInAHeadlineWithASuspectAndAFailure() {
+		browser.open(server.add("all", SampleCluster.withLongNames("node-%d")), 1440, 900, false, """
+				const parse = JSON.parse;
+				JSON.parse = (text) => {
+					const answer = parse(text);
+					answer.members[2].state = 'SUSPECT';
+					return answer;
+				};""");
+		browser.await("#headline h2", "node-102 does not answer");
+		String headline = browser.text("#headline");
+		browser.open(url, 1440, 900, false);
+		browser.await("#headline", "does not answer");
+		assertThat(headline).endsWith("Also: node-103 failed. Also: 2 jobs failed and 1 job is overdue.");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			node 2         | node-2
+			7              | ''
+			8082           | node-1
+			7946           | node-1,node-2,node@127.0.0.1:7946
+			service=quotes | node-1
+			service=quot   | node-1,node-2
+			127.0          | node-1,node-2,node@127.0.0.1:7946
+			""")
+	void aNumberIsNotFoundInAnAddressAndAnExactValueIsPreferred(String query, String names) {
+		assertThat(evaluate("""
+					const members = [['node-1', 'quotes', '8082'], ['node-2', 'quotes-archive', '80'],
+				['node@127.0.0.1:7946', '', '80']].map(([name, service, port]) => ({ name, zone: '',
+					state: 'ALIVE', address: '127.0.0.1:7946', id: 'a27f',
+							metadata: { 'gossip.service': service, 'gossip.http.port': port, ip: '10.2.7.1' } }));
+					return matching(members, '%s').map(({ name }) => name).join();
+					""".formatted(query))).isEqualTo(names);
+	}
+
+	@Test
+	void whatRunsNamesEachVersionWithItsInstancesAndANodeBeforeItsStartIsStarting() {
+		assertThat(evaluate("""
+						const { happened } = await import('./gossip/page/side.js');
+						const { html } = await import('./gossip/page/dom.js');
+						allAlive();
+						answer.members.forEach(({ metadata }, i) => Object.assign(metadata,
+					{ 'gossip.service': 'a', version: i ? '2' : '1' }));
+						const starting = read({ ...answer, members: [], node: { phase: 'STOPPED' } }).facts[0].title;
+						const side = html('p', {}, happened(read(answer), ''));
+				return `${side.querySelector('.running small').textContent}; ${starting}`;
+						""")).isEqualTo("version 2 on 11 instancesversion 1 on 1 instance; This instance is starting");
+	}
+
+	@Test
+	void anOldFailureIsOnlyMentioned() {
 		GossipDescriptor answer = SampleCluster.withLongNames("node-%d");
 		browser.open(server.add("old", answer), 1440, 900, false, """
 				const parse = JSON.parse;
@@ -130,7 +240,7 @@ class PageModelIT {
 		String headline = browser.text("#headline");
 		browser.open(url, 1440, 900, false);
 		browser.await("#headline", "does not answer");
-		assertThat(headline).endsWith("Also: 2 jobs failed and 1 job is overdue. Also: node-103 failed.");
+		assertThat(headline).endsWith("Also: 2 jobs failed and 1 job is overdue. Also: node-103 failed 70 min ago.");
 	}
 
 	@ParameterizedTest
@@ -283,7 +393,7 @@ class PageModelIT {
 	void aJobThatHasFailedOrIsOverdueIsInTheHeadlineAndComesFirst(String outcome, int overdueMillis, String expected) {
 		assertThat(evaluate("""
 				allAlive();
-				const lastRun = { outcome: '%s', startTime: ago(9), instance: 'orders-1' };
+				const lastRun = { outcome: '%s', startTime: ago(9), durationMillis: 0, instance: 'orders-1' };
 				answer.jobs = [{ name: 'Archive.run', owner: 'orders-1' },
 					{ name: 'Nightly.run', owner: 'orders-1', lastRun, overdueMillis: %d }];
 				const cluster = read(answer);
@@ -383,7 +493,7 @@ class PageModelIT {
 				const service = `service=${JSON.stringify('My "Orders"')}`;
 				const queries = ['version=2', 'version="2"', 'version="2.1"', service, `${service} version="2.1"`,
 					'service="my', 'A- eu', 'zone="eu 1"', 'zone=eu alive', 'failed'];
-				return queries.filter((query) => matches(member, query)).join(', ');
+				return queries.filter((query) => matching([member], query).length).join(', ');
 				""";
 		assertThat(evaluate(script)).isEqualTo("version=2, version=\"2.1\", service=\"My \\\"Orders\\\"\", "
 				+ "service=\"My \\\"Orders\\\"\" version=\"2.1\", A- eu, zone=\"eu 1\", zone=eu alive");

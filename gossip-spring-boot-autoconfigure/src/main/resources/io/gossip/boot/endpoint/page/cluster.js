@@ -4,7 +4,7 @@ import { html, icon, show } from './dom.js';
 import { keepingFocus } from './focus.js';
 import { changeLink, readLink } from './link.js';
 import { find, isRing, map, next } from './map.js';
-import { bestMatch, figures, isRecent, look, matches, read, STATES } from './model.js';
+import { bestMatch, figures, isRecent, look, matching, read, STATES } from './model.js';
 import { caches, jobs } from './sheets.js';
 import { beginning, details, happened, others } from './side.js';
 import { ROWS, table } from './table.js';
@@ -80,7 +80,7 @@ function draw() {
 	const last = () => [` You see what it knew ${age} ago.`, others(cluster)];
 	const [fact, ...more] = problem ? [{ symbol: 'failed', title: problem.title, text: [problem.text, cluster && last()] }]
 		: cluster.facts;
-	const also = more.filter(({ symbol }, i) => i === 0 || symbol === 'failed').map(({ title }) => ` Also: ${title}.`);
+	const also = more.filter(({ isAlwaysNamed }, i) => i === 0 || isAlwaysNamed).map(({ title }) => ` Also: ${title}.`);
 	const isNew = !problem && cluster.self && isRecent(cluster.self);
 	document.title = `${fact.title} · ${cluster?.cluster ?? 'Gossip'}`;
 	// Unlike the text of the headline, its title has no age that would be read out every second.
@@ -134,7 +134,7 @@ function drawTimes(cluster, width) {
 }
 
 function drawMembers(cluster) {
-	const found = state.query ? cluster.members.filter((member) => matches(member, state.query)) : undefined;
+	const found = state.query ? matching(cluster.members, state.query) : undefined;
 	box('nothing').hidden = found?.length !== 0;
 	const { clientWidth: width, clientHeight, offsetTop } = box('map');
 	const height = STACKED.matches ? Math.max(document.documentElement.clientHeight - offsetTop - 12, 260) : clientHeight;

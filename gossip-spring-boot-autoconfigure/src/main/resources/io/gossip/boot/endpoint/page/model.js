@@ -1,5 +1,6 @@
 // Reads the answer of the endpoint: which members there are, and what is wrong.
 
+import { pastFailures, RECENT_MILLIS } from './failures.js';
 import { shorten } from './text.js';
 import { ago, count, digits, duration, list } from './words.js';
 
@@ -20,7 +21,10 @@ export const REASONS = {
 };
 
 /** Returns the one state of a member that the page shows: a symbol, a word, and a rank by which the worst come first. */
-export function look({ state, availability, tcpFails }) {
+export function look({ state, availability, tcpFails, isPast }) {
+	if (isPast) {
+		return { symbol: 'left', word: STATES[state], rank: 97 };
+	}
 	const reason = state === 'ALIVE' && REASONS[availability];
 	if (state === 'ALIVE' && !reason && tcpFails) {
 		return { symbol: 'trouble', word: 'TCP fails', rank: 2 };
@@ -29,14 +33,14 @@ export function look({ state, availability, tcpFails }) {
 		: { symbol: state.toLowerCase(), word: STATES[state], rank: { SUSPECT: 0, FAILED: 1, LEFT: 98 }[state] ?? 99 };
 }
 
-/** After ten minutes, a failure gives way to all other news, and a member that left is no longer on the map. */
-const RECENT_MILLIS = 600_000;
-
 /** The threshold of the alert GossipJobOverdue. */
 const OVERDUE_MILLIS = 300_000;
 
 /** The words of a search: key="whole value", key=beginning, the same with a colon or spaces, or any text. */
 const WORDS = /([^\s=]+(?=\s*=)|[^\s=:]+)\s*[=:]\s*(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
+
+/** The address in a default name, or an IP address in a label. */
+const ADDRESS = /@.*:\d+$|(\d+\.){3}\d+(:\d+)?/g;
 
 /** Compares texts, and numbers in them by their value. */
 export const byName = new Intl.Collator('en', { numeric: true }).compare;
@@ -57,6 +61,8 @@ export function read(answer, staleMillis = 0) {
 		heard: heard.get(member.name),
 		accusers: member.accusers ?? []
 	}))).sort((a, b) => byName(a.name, b.name));
+	const past = pastFailures(answer, all.filter(({ state }) => state === 'FAILED'), now);
+	all.forEach((member) => Object.assign(member, { isPast: past.has(member.id) }));
 	const members = all.filter((member) => member.state !== 'LEFT' || isRecent(member));
 	const zones = new Map(answer.zones.map((zone) => [zone.name, { ...zone, members: [] }]));
 	members.forEach((member) => zones.get(member.zone)?.members.push(member));
@@ -68,7 +74,7 @@ export function read(answer, staleMillis = 0) {
 		Object.assign(cluster, { jobs: [], caches: { shared: [] } });
 	}
 	const found = [...facts(cluster)];
-	return { ...cluster, facts: found.length ? found : [allIsWell(cluster)] };
+	return { ...cluster, facts: [...found.length ? found : [allIsWell(cluster)], ...history(cluster)] };
 }
 
 /** In its own view, a node is alive from its start, although its state is renewed whenever it refutes a suspicion. */
@@ -112,25 +118,41 @@ export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
 /** Returns the labels that the application has given a member. */
 export const labelsOf = ({ metadata }) => Object.entries(metadata).filter(([key]) => !key.startsWith('gossip.'));
 
-/** Returns whether a member has all words of a search: in its name, zone, state, address, ports, service or labels. */
-export function matches(member, query) {
+/** Returns what a search looks at, in lower case: a member's name, zone, state, address, ports, service and labels. */
+function fieldsOf(member) {
 	const { name, zone, address, id, state, metadata } = member;
-	const ports = Object.keys(metadata).filter((key) => /^gossip\..+\.port$/.test(key))
-		.flatMap((key) => [['port', metadata[key]], ['address', address.replace(/\d+$/, '') + metadata[key]]]);
-	const fields = [...Object.entries({ name, zone, address, id, service: serviceOf(member), state: STATES[state] }),
-		['state', look(member).word], ...ports, ...labelsOf(member)];
-	const has = (text) => fields.some(([, value]) => value.toLowerCase().includes(text));
-	// What looks like key:value may also be an address.
-	return [...query.toLowerCase().matchAll(WORDS)].every(([word, key, whole, start]) => word.split(/\s+/).every(has)
-		|| [...fields, ...Object.entries(metadata)].some(([each, value]) => each.toLowerCase() === key
-			&& (whole ? JSON.stringify(value).toLowerCase() === whole : value.toLowerCase().startsWith(start))));
+	const host = address.replace(/\d+$/, '');
+	const ports = Object.keys(metadata).filter((key) => /^gossip\..+\.port$/.test(key)).map((key) => metadata[key]);
+	const lower = (fields) => fields.map((field) => field.map((text) => text.toLowerCase()));
+	const shown = lower([...Object.entries({ name, zone, id, service: serviceOf(member), state: STATES[state] }),
+		['state', look(member).word], ...labelsOf(member),
+		...[address.slice(host.length), ...ports].flatMap((port) => [['port', port], ['address', host + port]])]);
+	return { member, shown, all: [...shown, ...lower(Object.entries(metadata))] };
+}
+
+/** A bare number would be found in almost every address and id, so it must be all of a port or an id. */
+const contains = ([key, value], text) => (!/^\d+$/.test(text) ? value.includes(text)
+	: ['address', 'port', 'id'].includes(key) ? value === text : value.replace(ADDRESS, '').includes(text));
+
+/** Returns the members that have all words of a search. For key=value, those with exactly that value come instead of others. */
+export function matching(members, query) {
+	const everybody = members.map(fieldsOf);
+	const tests = [...query.toLowerCase().matchAll(WORDS)].map(([word, key, whole, start]) => {
+		const has = (isWanted) => ({ all }) => all.some(([each, value]) => each === key && isWanted(value));
+		const exact = has((value) => (whole ? JSON.stringify(value) === whole : value === start));
+		const byKey = whole || (start && everybody.some(exact)) ? exact : has((value) => value.startsWith(start));
+		// What looks like key:value may also be an address.
+		return (fields) => byKey(fields)
+			|| word.split(/\s+/).every((text) => fields.shown.some((field) => contains(field, text)));
+	});
+	return everybody.filter((fields) => tests.every((test) => test(fields))).map(({ member }) => member);
 }
 
 /** Returns the member that a search means: the one of that name, else one with most of the words in its name. */
 export function bestMatch(members, query) {
 	const text = query.toLowerCase();
 	const score = (name) => (name === text) + text.split(/\s+/).filter((word) => name.includes(word)).length;
-	return members.filter((member) => matches(member, query))
+	return matching(members, query)
 		.sort((a, b) => score(b.name.toLowerCase()) - score(a.name.toLowerCase()))[0];
 }
 
@@ -168,10 +190,9 @@ function* facts(cluster) {
 			text: (accusers.length ? `Suspected by ${list(accusers)}. ` : '')
 				+ `Without an answer, ${suspects.length === 1 ? 'it is' : 'they are'} declared failed.` };
 	}
-	const failed = reached.filter((member) => member.state === 'FAILED' && !silent.includes(member));
-	const failure = failed.length > 0 && { symbol: 'failed', title: who(failed, 'failed'), text: whyFailed(cluster, failed) };
-	if (failed.some(isRecent)) {
-		yield failure;
+	const failed = reached.filter((member) => member.state === 'FAILED' && !member.isPast && !silent.includes(member));
+	if (failed.length) {
+		yield { symbol: 'failed', title: who(failed, 'failed'), text: whyFailed(cluster, failed), isAlwaysNamed: true };
 	}
 	const calls = [...withoutCalls(reached)];
 	yield* calls.filter(({ symbol }) => symbol !== 'idle');
@@ -186,8 +207,14 @@ function* facts(cluster) {
 	}
 	yield* calls.filter(({ symbol }) => symbol === 'idle');
 	yield* jobFacts(cluster);
-	if (failure && !failed.some(isRecent)) {
-		yield failure;
+}
+
+/** Returns a fact about the failures that are over, which never becomes the headline. */
+function* history({ members }) {
+	const past = members.filter(({ isPast }) => isPast);
+	if (past.length) {
+		yield { symbol: 'left', title: who(past, `failed ${ago(past[0].sinceMillis)}`.replace(/now$/, 'just now'), 'failed earlier'),
+			isAlwaysNamed: true };
 	}
 }
 
@@ -205,7 +232,7 @@ function* jobFacts({ jobs }) {
 	if (failed || overdue) {
 		yield { symbol: 'trouble', title: list([failed > 0 && `${count(failed, 'job')} failed`,
 			overdue > 0 && `${count(overdue, 'job')} ${overdue === 1 ? 'is' : 'are'} overdue`].filter(Boolean)),
-		text: `${list(jobs.filter(needsAttention).map(({ name }) => name), 1)}: see Jobs.` };
+		text: `${list(jobs.filter(needsAttention).map(({ name }) => name), 1)}: see Jobs.`, isAlwaysNamed: true };
 	}
 }
 
@@ -222,13 +249,19 @@ function* withoutCalls(members) {
 	}
 }
 
-function allIsWell({ members, heard }) {
+/** A new node does not know of a member that failed before its start, which the older ones still show. */
+function allIsWell({ members, heard, self }) {
 	const size = members.filter((member) => member.state === 'ALIVE').length;
-	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members are healthy` : 'This node is the only member',
+	const isNew = self && isRecent(self) && members.some((member) => startOf(member) < startOf(self));
+	const health = isNew ? 'healthy since this node started' : 'are healthy';
+	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members ${health}` : 'This node is the only member',
 		text: heard.size ? 'Nobody is suspected, and all see the same members.' : '' };
 }
 
-function* ownFacts({ node, status }) {
+/** A node has no members, not even itself, before its first start. */
+const isStarting = (node, members) => node.phase === 'STOPPED' && !members.length;
+
+function* ownFacts({ node, status, members }) {
 	const text = status.warnings[0];
 	if (status.failure || node.phase === 'BROKEN') {
 		yield { symbol: 'failed', title: 'This node stopped because of an internal error',
@@ -241,9 +274,12 @@ function* ownFacts({ node, status }) {
 	else if (status.isolated) {
 		yield { symbol: 'zone', title: `${shorten(node.name)} sees no other member`, text: text ?? 'It keeps trying to join.' };
 	}
+	else if (isStarting(node, members)) {
+		yield { symbol: 'idle', title: 'This instance is starting', text: 'It has not looked for the other members yet.' };
+	}
 	else if (node.phase !== 'JOINED') {
 		const what = { JOINING: 'is joining', LEAVING: 'is leaving', LEFT: 'has left the cluster' }[node.phase];
-		yield { symbol: 'left', title: `This node ${what ?? 'does not run'}`, text: 'You see what it knew last.' };
+		yield { symbol: 'left', title: `This node ${what ?? 'has stopped'}`, text: 'You see what it knew last.' };
 	}
 }
 
@@ -266,20 +302,20 @@ export function cause({ processEnded, accuser, suspectedMillis, confirmations })
 
 /** Returns the five figures: a value, what it is part of, and what it means. */
 export function figures({ node, status, members, zones, spread }) {
-	const known = members.filter((member) => member.state !== 'LEFT').length;
+	const known = members.filter((member) => member.state !== 'LEFT' && !member.isPast).length;
 	const alive = members.filter((member) => member.state === 'ALIVE' && !member.isCut).length;
 	const noun = Math.max(alive, known) === 1 ? 'member' : 'members';
 	const agree = Math.floor(100 * (1 - status.divergence));
 	const { suspicionsPerMinute } = status;
 	return [
-		{ value: digits(alive), of: alive < known && `of ${digits(known)}`, isBad: alive < known,
+		{ value: digits(alive), of: (alive < known || members.some(({ isPast }) => isPast)) && `of ${digits(known)}`, isBad: alive < known,
 			text: zones.every((zone) => zone.reachable) ? `${noun} alive` : `${noun} in reach` },
 		{ value: `${agree} %`, text: 'of the views agree', isBad: agree < 100 },
 		{ value: spread ? duration(spread.medianMillis) : '–', of: spread && `99 %: ${duration(spread.p99Millis)}`,
 			text: 'for updates to arrive' },
 		{ value: digits(suspicionsPerMinute), text: `suspicion${suspicionsPerMinute === 1 ? '' : 's'} a minute`,
 			isBad: suspicionsPerMinute > 0 },
-		ownFigure(node, status)
+		isStarting(node, members) ? { value: 'starting', text: 'this node', isBad: false } : ownFigure(node, status)
 	];
 }
 

@@ -75,7 +75,7 @@ function place(views, places, centre) {
 }
 
 function link(each, hub) {
-	const state = each.member.state.toLowerCase();
+	const state = each.member.isPast ? 'left' : each.member.state.toLowerCase();
 	const [from, to] = [edge(each, hub), toward(hub, each, HUB)];
 	const d = `M${from.x} ${from.y}L${to.x} ${to.y}`;
 	return [svg('path', { class: `link ${state} ${hub.look === 'other' ? 'other' : ''}`, d }),

@@ -56,22 +56,25 @@ function lastRun(job, { now, isStale }) {
 	const time = Date.parse(startTime) + (durationMillis ?? 0);
 	const isRunning = Number.isFinite(job.runningMillis);
 	const running = isStale ? 'was running' : `running for ${span(job.runningMillis)}`;
-	const text = isRunning ? `${outcome === 'RUNNING' ? '' : 'failed, but '}${running}` : `${outcome.toLowerCase()} ${ago(now - time)}`;
+	const hasEnd = Number.isFinite(durationMillis);
+	const text = isRunning ? `${outcome === 'RUNNING' ? '' : 'failed, but '}${running}`
+		: `${outcome.toLowerCase()}${hasEnd ? ` ${ago(now - time)}` : ''}`;
 	const isEarlier = Boolean(failure) && ['RUNNING', 'INTERRUPTED'].includes(outcome);
 	const isFailure = hasFailed(job) && !isEarlier;
 	const cause = failure && html('small', { title: failure }, failure.replace(/^([\w$]+\.)+/, ''));
 	const run = html('div', { title: `scheduled for ${scheduledTime}` }, status(text, isFailure));
 	const where = isFailure || instance !== job.owner ? ` on ${brief(instance, isFailure ? 185 : 115)}`
-		: Number.isFinite(durationMillis) && `, took ${duration(durationMillis)}`;
+		: hasEnd && `, took ${duration(durationMillis)}`;
 	return [isEarlier ? [status('an earlier run failed', true), cause, run] : [run, cause],
-		html('small', { title: instance }, at(isRunning ? 'since' : 'at', time, now), where)];
+		html('small', { title: instance }, at(isRunning ? 'since' : hasEnd ? 'at' : 'started at', time, now), where)];
 }
 
 function nextRun(job, { now, isStale }) {
 	const { nextTime, overdueMillis, awaitsInitialDelay, pause } = job;
 	if (pause) {
-		return [html('b', {}, 'paused'), html('span', { title: pause.instance },
-			pause.user ? ` by ${pause.user}` : ` on ${brief(pause.instance, 120)}`), at('since', Date.parse(pause.since), now)];
+		return [html('b', {}, 'paused'), pause.user && html('span', { title: pause.instance }, ` by ${pause.user}`),
+			at('since', Date.parse(pause.since), now),
+			!pause.user && html('span', { title: pause.instance }, `, requested on ${brief(pause.instance, 120)}`)];
 	}
 	const time = Date.parse(nextTime);
 	if (overdueMillis >= 1000) {

@@ -104,11 +104,10 @@ function running({ name, versions, size }) {
 		from += part;
 	}
 	const names = versions.slice(0, MAX_LISTED).filter(([version]) => version).map(([version, part]) =>
-		button({ 'data-find': `${service} version=${JSON.stringify(version)}` }, version,
-			part < size && `: ${digits(part)}`));
+		button({ 'data-find': `${service} version=${JSON.stringify(version)}` }, `version ${version}`,
+			part < size && ` on ${count(part, 'instance')}`));
 	return html('li', { class: 'running' }, button({ 'data-find': service }, name), digits(size),
-		svg('svg', { width: '100%', height: 6 }, parts), html('small', {},
-			versions.length === 1 && names.length === 1 && 'version ', names));
+		svg('svg', { width: '100%', height: 6 }, parts), html('small', {}, names));
 }
 
 function lines(cluster, events, member) {

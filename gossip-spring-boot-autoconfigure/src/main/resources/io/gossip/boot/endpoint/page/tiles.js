@@ -94,7 +94,7 @@ function placed(zones, { across, w, columns, heights, cell }) {
 }
 
 function drawPanel({ zone, x, y, w, h }) {
-	const size = (state) => zone.members.filter((member) => member.state === state).length;
+	const size = (state) => zone.members.filter((member) => member.state === state && !member.isPast).length;
 	const text = (look, at, value) => svg('text', { class: look, x: at, y: y + 20 }, value);
 	const bad = ['SUSPECT', 'FAILED'].filter(size);
 	const name = fit(zone.name || 'no zone', w - 2 * PAD - (zone.reachable ? 38 * (bad.length || 1) : 88), 13, true);

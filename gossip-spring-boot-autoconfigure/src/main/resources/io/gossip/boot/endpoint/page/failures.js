@@ -1,0 +1,49 @@
+// @ts-check
+// Decides which failures are over, so that the page only mentions them.
+
+/**
+ * @typedef {{ id: string, name: string, state: string, since?: string, metadata: Record<string, string> }} Member
+ * @typedef {{ kind: string, change?: string, id?: string, member?: string, time: string }} Event
+ */
+
+/** After ten minutes, a failure is over, a member that left is no longer on the map, and this node is no longer new. */
+export const RECENT_MILLIS = 600_000;
+
+/**
+ * Returns the ids of the failed members that are old or have been replaced. Each new instance replaces one, the oldest
+ * of its service.
+ * @param {{ members: Member[], events: Event[] }} answer of the endpoint, with the newest event first
+ * @param {Member[]} failed
+ * @param {number} now
+ */
+export function pastFailures({ members, events }, failed, now) {
+	const failedAt = (/** @type {Member} */ { since }) => (since ? Date.parse(since) : now);
+	const services = new Map(members.map(({ id, metadata }) => [id, metadata['gossip.service']]));
+	const oldestFirst = [...failed].sort((a, b) => failedAt(a) - failedAt(b));
+	const past = new Set();
+	for (const { id = '', time } of arrivals(events)) {
+		const replaced = services.has(id) && oldestFirst.find((member) => {
+			const millisAfter = Date.parse(time) - failedAt(member);
+			return !past.has(member.id) && member.id !== id && services.get(member.id) === services.get(id)
+				&& millisAfter >= 0 && millisAfter <= RECENT_MILLIS;
+		});
+		if (replaced) {
+			past.add(replaced.id);
+		}
+	}
+	failed.filter((member) => now - failedAt(member) > RECENT_MILLIS).forEach(({ id }) => past.add(id));
+	return past;
+}
+
+/**
+ * Returns the joins of new instances, the oldest first. One that is back under its name only takes its own place.
+ * @param {Event[]} events
+ */
+function arrivals(events) {
+	const names = new Set();
+	return [...events].reverse().filter(({ kind, change, member }) => {
+		const isNew = kind === 'Joined' && !change && !names.has(member);
+		names.add(member);
+		return isNew;
+	});
+}
