@@ -158,7 +158,6 @@ public final class JdbcTable {
 	 * because even {@code CREATE TABLE IF NOT EXISTS} fails for a user who may only read.
 	 * @param mayCreate whether to create the table if it does not exist
 	 */
-	@SuppressWarnings("try") // the block only closes what prepare() returns
 	public <T> T use(boolean mayCreate, Work<T> work) throws SQLException {
 		try (Connection connection = connect(); Restored _ = prepare(connection)) {
 			try {
