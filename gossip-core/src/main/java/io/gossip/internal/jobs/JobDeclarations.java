@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -39,7 +40,7 @@ public final class JobDeclarations {
 
 	private final Map<String, Declaration> declarations = new ConcurrentSkipListMap<>();
 
-	private final Set<String> withdrawn = new LinkedHashSet<>();
+	private final SequencedSet<String> withdrawn = new LinkedHashSet<>();
 
 	private volatile boolean isUsed;
 
@@ -83,11 +84,9 @@ public final class JobDeclarations {
 	private void retire(String name) {
 		String oldest = null;
 		synchronized (this.withdrawn) {
-			this.withdrawn.remove(name);
-			this.withdrawn.add(name);
+			this.withdrawn.addLast(name);
 			if (this.withdrawn.size() > MAX_WITHDRAWN) {
-				oldest = this.withdrawn.iterator().next();
-				this.withdrawn.remove(oldest);
+				oldest = this.withdrawn.removeFirst();
 			}
 		}
 		if (oldest != null && !this.declarations.containsKey(oldest)) {

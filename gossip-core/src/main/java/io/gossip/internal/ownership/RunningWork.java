@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +37,7 @@ public final class RunningWork {
 	private final Set<Item> items = new LinkedHashSet<>();
 
 	/** When the application last ran each key, the oldest first. */
-	private final Map<Key, Long> ranNanos = new LinkedHashMap<>();
+	private final SequencedMap<Key, Long> ranNanos = new LinkedHashMap<>();
 
 	private volatile @Nullable Grant grant;
 
@@ -149,10 +149,9 @@ public final class RunningWork {
 
 	/** Records that the application has just acted as the owner of a key. */
 	synchronized void remember(Key key) {
-		this.ranNanos.remove(key);
-		this.ranNanos.put(key, this.scheduler.nanoTime());
+		this.ranNanos.putLast(key, this.scheduler.nanoTime());
 		if (this.ranNanos.size() > MAX_RECENT) {
-			this.ranNanos.remove(this.ranNanos.keySet().iterator().next());
+			this.ranNanos.pollFirstEntry();
 		}
 	}
 

@@ -1,7 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -123,9 +122,8 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 		Set<String> needed = new HashSet<>();
 		addWithDependencies(this.beanName, beans, needed);
 		// This keeps Spring's order, in which the youngest bean is destroyed first.
-		List<String> names = disposableNames(beans);
-		Collections.reverse(names);
-		names.stream()
+		disposableNames(beans).reversed()
+			.stream()
 			.filter((name) -> !needed.contains(name))
 			.forEach((name) -> beans.registerDependentBean(this.beanName, name));
 	}

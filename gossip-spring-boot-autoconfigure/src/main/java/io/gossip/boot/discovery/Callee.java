@@ -2,7 +2,7 @@ package io.gossip.boot.discovery;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.Member;
@@ -68,7 +68,7 @@ final class Callee {
 	 * When each open call began, the oldest first. The key is its identity hash, which
 	 * keeps no request alive. A collision spoils one duration, but not the median.
 	 */
-	private final Map<Integer, Long> startNanos = new LinkedHashMap<>();
+	private final SequencedMap<Integer, Long> startNanos = new LinkedHashMap<>();
 
 	private long calledNanos;
 
@@ -105,7 +105,7 @@ final class Callee {
 	boolean onStart(long nowNanos, Object call) {
 		this.startNanos.put(System.identityHashCode(call), nowNanos);
 		if (this.startNanos.size() > MAX_TIMED_CALLS) {
-			this.startNanos.remove(this.startNanos.keySet().iterator().next());
+			this.startNanos.pollFirstEntry();
 		}
 		this.calledNanos = nowNanos;
 		if (this.waiting < SAMPLE) {

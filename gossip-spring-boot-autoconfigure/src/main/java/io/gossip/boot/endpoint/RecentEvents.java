@@ -2,7 +2,6 @@ package io.gossip.boot.endpoint;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -90,9 +89,7 @@ final class RecentEvents implements NodeParticipant {
 	/** Returns the events, newest first. */
 	List<EventDescriptor> newestFirst() {
 		synchronized (this.events) {
-			List<EventDescriptor> newest = new ArrayList<>(this.events);
-			Collections.reverse(newest);
-			return newest;
+			return new ArrayList<>(this.events.reversed());
 		}
 	}
 
