@@ -105,7 +105,7 @@ public final class MembershipLog {
 
 	private static String cause(Failed failed) {
 		return failed.processEnded() ? "the process has ended without leaving the cluster"
-				: "the process has gone silent, so it may be paused or cut off, or its host may be down";
+				: "the process has gone silent, so it may be stalled or cut off, or its host may be down";
 	}
 
 	/**

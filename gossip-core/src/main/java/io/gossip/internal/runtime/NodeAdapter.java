@@ -88,7 +88,7 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 			this.node.components.warnings()
 				.raise(Warning.MESSAGES_LOST, topic, "Messages of topic '" + topic + "' from " + publisher.name()
 						+ " are lost, because this node could not take them in time. Check whether its listeners"
-						+ " keep up with the publisher, and whether it was paused or cut off.");
+						+ " keep up with the publisher, and whether it was stalled or cut off.");
 		}
 	}
 

@@ -113,7 +113,7 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 					&& AfterCompletion.unwrap(cache) instanceof SharedCache) {
 				throw unshareable(cache.getName(), "Spring Security's SpringCacheBasedAclCache uses it, with which a"
 						+ " deleted ACL would go on granting access on the other instances. Replace that bean with the"
-						+ " subclass SharedAclCache from the guide on cache invalidation");
+						+ " subclass SharedAclCache from the guide on Spring Security's caches");
 			}
 		}
 	}

@@ -150,11 +150,11 @@ class PageModelIT {
 	@CsvSource({ "9, All 12 members healthy since this node started", "11, All 12 members are healthy" })
 	void aNewNodeClaimsHealthOnlySinceItsStart(int minutes, String title) {
 		assertThat(evaluate("""
-					allAlive();
-					answer.members.forEach(({ id, metadata }) => metadata['gossip.started'] =
-				ago(id === answer.node.id ? %d : 60));
-					return read(answer).facts[0].title;
-					""".formatted(minutes))).isEqualTo(title);
+				allAlive();
+				answer.members.forEach(({ id, metadata }) => metadata['gossip.started'] =
+					ago(id === answer.node.id ? %d : 60));
+				return read(answer).facts[0].title;
+				""".formatted(minutes))).isEqualTo(title);
 	}
 
 	@ParameterizedTest
@@ -203,26 +203,26 @@ class PageModelIT {
 			""")
 	void aNumberIsNotFoundInAnAddressAndAnExactValueIsPreferred(String query, String names) {
 		assertThat(evaluate("""
-					const members = [['node-1', 'quotes', '8082'], ['node-2', 'quotes-archive', '80'],
-				['node@127.0.0.1:7946', '', '80']].map(([name, service, port]) => ({ name, zone: '',
-					state: 'ALIVE', address: '127.0.0.1:7946', id: 'a27f',
-							metadata: { 'gossip.service': service, 'gossip.http.port': port, ip: '10.2.7.1' } }));
-					return matching(members, '%s').map(({ name }) => name).join();
-					""".formatted(query))).isEqualTo(names);
+				const members = [['node-1', 'quotes', '8082'], ['node-2', 'quotes-archive', '80'],
+					['node@127.0.0.1:7946', '', '80']].map(([name, service, port]) => ({ name, zone: '',
+				state: 'ALIVE', address: '127.0.0.1:7946', id: 'a27f',
+						metadata: { 'gossip.service': service, 'gossip.http.port': port, ip: '10.2.7.1' } }));
+				return matching(members, '%s').map(({ name }) => name).join();
+				""".formatted(query))).isEqualTo(names);
 	}
 
 	@Test
 	void whatRunsNamesEachVersionWithItsInstancesAndANodeBeforeItsStartIsStarting() {
 		assertThat(evaluate("""
-						const { happened } = await import('./gossip/page/side.js');
-						const { html } = await import('./gossip/page/dom.js');
-						allAlive();
-						answer.members.forEach(({ metadata }, i) => Object.assign(metadata,
-					{ 'gossip.service': 'a', version: i ? '2' : '1' }));
-						const starting = read({ ...answer, members: [], node: { phase: 'STOPPED' } }).facts[0].title;
-						const side = html('p', {}, happened(read(answer), ''));
-				return `${side.querySelector('.running small').textContent}; ${starting}`;
-						""")).isEqualTo("version 2 on 11 instancesversion 1 on 1 instance; This instance is starting");
+					const { happened } = await import('./gossip/page/side.js');
+					const { html } = await import('./gossip/page/dom.js');
+					allAlive();
+					answer.members.forEach(({ metadata }, i) => Object.assign(metadata,
+				{ 'gossip.service': 'a', version: i ? '2' : '1' }));
+					const starting = read({ ...answer, members: [], node: { phase: 'STOPPED' } }).facts[0].title;
+					const side = html('p', {}, happened(read(answer), ''));
+					return `${side.querySelector('.running small').textContent}; ${starting}`;
+					""")).isEqualTo("version 2 on 11 instancesversion 1 on 1 instance; This instance is starting");
 	}
 
 	@Test
