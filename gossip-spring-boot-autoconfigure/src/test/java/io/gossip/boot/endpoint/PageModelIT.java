@@ -205,7 +205,7 @@ class PageModelIT {
 		assertThat(evaluate("""
 				const members = [['node-1', 'quotes', '8082'], ['node-2', 'quotes-archive', '80'],
 					['node@127.0.0.1:7946', '', '80']].map(([name, service, port]) => ({ name, zone: '',
-				state: 'ALIVE', address: '127.0.0.1:7946', id: 'a27f',
+						state: 'ALIVE', address: '127.0.0.1:7946', id: 'a27f',
 						metadata: { 'gossip.service': service, 'gossip.http.port': port, ip: '10.2.7.1' } }));
 				return matching(members, '%s').map(({ name }) => name).join();
 				""".formatted(query))).isEqualTo(names);
@@ -214,15 +214,15 @@ class PageModelIT {
 	@Test
 	void whatRunsNamesEachVersionWithItsInstancesAndANodeBeforeItsStartIsStarting() {
 		assertThat(evaluate("""
-					const { happened } = await import('./gossip/page/side.js');
-					const { html } = await import('./gossip/page/dom.js');
-					allAlive();
-					answer.members.forEach(({ metadata }, i) => Object.assign(metadata,
-				{ 'gossip.service': 'a', version: i ? '2' : '1' }));
-					const starting = read({ ...answer, members: [], node: { phase: 'STOPPED' } }).facts[0].title;
-					const side = html('p', {}, happened(read(answer), ''));
-					return `${side.querySelector('.running small').textContent}; ${starting}`;
-					""")).isEqualTo("version 2 on 11 instancesversion 1 on 1 instance; This instance is starting");
+				const { happened } = await import('./gossip/page/side.js');
+				const { html } = await import('./gossip/page/dom.js');
+				allAlive();
+				answer.members.forEach(({ metadata }, i) => Object.assign(metadata,
+					{ 'gossip.service': 'a', version: i ? '2' : '1' }));
+				const starting = read({ ...answer, members: [], node: { phase: 'STOPPED' } }).facts[0].title;
+				const side = html('p', {}, happened(read(answer), ''));
+				return `${side.querySelector('.running small').textContent}; ${starting}`;
+				""")).isEqualTo("version 2 on 11 instancesversion 1 on 1 instance; This instance is starting");
 	}
 
 	@Test
