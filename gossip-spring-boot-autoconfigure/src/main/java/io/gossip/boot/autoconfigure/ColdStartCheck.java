@@ -50,18 +50,38 @@ final class ColdStartCheck implements SmartLifecycle {
 	@Override
 	public void start() {
 		this.hasStarted = true;
-		boolean isChecked = needsFlags() && Deployment.isCertain(this.environment);
 		// Only the running node can tell whether another instance stands in.
-		if (isChecked && (this.node.phase() != NodePhase.STOPPED || !this.start.isValueTableReadable())) {
+		if (isChecked() && (this.node.phase() != NodePhase.STOPPED || !this.start.isValueTableReadable())) {
 			this.starter.startOnDemand();
 			check();
 		}
-		if (this.starter.earlyReads.close() && isChecked) {
+		failIfOutdated();
+		this.starter.earlyReads.close();
+	}
+
+	private void failIfOutdated() {
+		if (isChecked() && this.starter.earlyReads.isOutdated()) {
 			throw fail("A bean has read a feature flag while the table gossip_values could not be read, and has got"
 					+ " the default. The flag's value has arrived since, so that bean could undo a kill switch.",
 					"Start the instance again, and read flags when you need them instead of in a constructor."
 							+ OPT_OUT);
 		}
+	}
+
+	/**
+	 * Decides early if a bean writes a value, which would otherwise beat the saved one,
+	 * and count as a value that has arrived. A migration may yet add a missing grant, so
+	 * that matters only for a default that replaces what the bean could not read.
+	 */
+	void beforeWrite(String key) {
+		UnreadTable table = this.start.unreadTable();
+		if (this.hasStarted) {
+			return;
+		}
+		if (table != null && lacksFlags() && (!table.isDenied() || this.starter.earlyReads.hasGotDefault(key))) {
+			check();
+		}
+		failIfOutdated();
 	}
 
 	/** Throws if flags would have their defaults, or jobs would wait for ever. */
@@ -84,6 +104,10 @@ final class ColdStartCheck implements SmartLifecycle {
 					(table.isDenied() ? GRANT : "Check the database and the credentials, and start it again.")
 							+ OPT_OUT);
 		}
+	}
+
+	private boolean isChecked() {
+		return needsFlags() && Deployment.isCertain(this.environment);
 	}
 
 	private boolean needsFlags() {

@@ -48,14 +48,19 @@ final class EarlyReads {
 					|| !value.writer().equals(this.node.cluster().localMember().name()));
 	}
 
-	/**
-	 * Ends the start, and returns whether a value has arrived for one of the defaults.
-	 */
-	boolean close() {
+	boolean hasGotDefault(String key) {
+		return this.defaults.containsKey(key);
+	}
+
+	/** Returns whether a value has arrived for one of the defaults. */
+	boolean isOutdated() {
+		return this.defaults.values().stream().anyMatch(BooleanSupplier::getAsBoolean) && hasValues();
+	}
+
+	/** Ends the start. */
+	void close() {
 		this.isClosed = true;
-		boolean isOutdated = this.defaults.values().stream().anyMatch(BooleanSupplier::getAsBoolean) && hasValues();
 		this.defaults.clear();
-		return isOutdated;
 	}
 
 }

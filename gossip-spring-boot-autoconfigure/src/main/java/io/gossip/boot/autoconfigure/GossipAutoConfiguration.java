@@ -97,8 +97,8 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	GossipCluster gossipCluster(GossipNode node, NodeStarter starter) {
-		return new OnDemandCluster(node.cluster(), starter);
+	GossipCluster gossipCluster(GossipNode node, NodeStarter starter, ColdStartCheck check) {
+		return new OnDemandCluster(node.cluster(), starter, check);
 	}
 
 	/** It is lazy, because creating it makes the application wait for the values. */
@@ -106,9 +106,9 @@ public final class GossipAutoConfiguration {
 	@Lazy
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	ClusterValues gossipClusterValues(GossipNode node, NodeStarter starter) {
+	ClusterValues gossipClusterValues(GossipNode node, NodeStarter starter, ColdStartCheck check) {
 		starter.expectValues();
-		return new OnDemandValues(node.cluster().values(), starter);
+		return new OnDemandValues(node.cluster().values(), starter, check);
 	}
 
 	@Bean

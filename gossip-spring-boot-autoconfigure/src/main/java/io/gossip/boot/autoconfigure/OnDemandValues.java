@@ -20,7 +20,10 @@ final class OnDemandValues implements ClusterValues {
 
 	private final NodeStarter starter;
 
-	OnDemandValues(ClusterValues values, NodeStarter starter) {
+	private final ColdStartCheck check;
+
+	OnDemandValues(ClusterValues values, NodeStarter starter, ColdStartCheck check) {
+		this.check = check;
 		this.values = values;
 		this.starter = starter;
 	}
@@ -43,6 +46,7 @@ final class OnDemandValues implements ClusterValues {
 	@Override
 	public void put(String key, String value) {
 		this.starter.startForValues();
+		this.check.beforeWrite(key);
 		this.values.put(key, value);
 	}
 
@@ -54,6 +58,7 @@ final class OnDemandValues implements ClusterValues {
 	@Override
 	public void remove(String key) {
 		this.starter.startForValues();
+		this.check.beforeWrite(key);
 		this.values.remove(key);
 	}
 

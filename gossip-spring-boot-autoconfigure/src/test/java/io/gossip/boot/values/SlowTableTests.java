@@ -144,6 +144,16 @@ class SlowTableTests {
 			.withMessageContaining("has got the default");
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 22, 60 })
+	void aPutIfAbsentThatCouldNotReadTheTableIsRefusedAndOverwritesNothing(int seconds) {
+		wakeUpAfter(seconds);
+		assertThatException().isThrownBy(() -> start(PuttingADefault.class, null, DEPLOYED))
+			.withRootCauseInstanceOf(MissingRequirementException.class);
+		this.world.run(Duration.ofSeconds(60));
+		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("off");
+	}
+
 	@Test
 	void aTableThatComesJustAfterTheJoinTimeoutStillLetsItStart() {
 		wakeUpAfter(22);
