@@ -115,6 +115,7 @@ final class Binding<T extends Record> {
 		String cannot = "The settings " + this.binder + " cannot take " + key + "='" + value + "': ";
 		try {
 			RecordBinder.Bound<T> bound = this.binder.bind(candidate);
+			SortedMap<String, @Nullable String> keys = this.binder.keysOf(bound);
 			// A map may have one entry under two names, such as 7 and 07.
 			String displaced = current.bound.used()
 				.stream()
@@ -122,9 +123,12 @@ final class Binding<T extends Record> {
 						&& !ValueSource.nameOf(key).isAncestorOf(ValueSource.nameOf(other)))
 				.map((other) -> cannot + "'" + other + "' would lose its effect" + ClusterTypedValues.FORCE)
 				.min(Comparator.naturalOrder())
+				.or(() -> findChangedSibling(key, keys).map((other) -> cannot + "that would also change '" + other
+						+ "', whose default comes from code that gives way to any value beside it"
+						+ ClusterTypedValues.FORCE))
 				.orElse(null);
 			return new Preview(displaced, bound.used().contains(key),
-					!bound.used().contains(key) && isMeant(key, value), this.binder.keysOf(bound).keySet());
+					!bound.used().contains(key) && isMeant(key, value), keys.keySet());
 		}
 		catch (RuntimeException ex) {
 			if (Fault.isOfKeyAlone(ex, key)) {
@@ -134,6 +138,19 @@ final class Binding<T extends Record> {
 					: cannot + Fault.reasonOf(ex).replaceFirst("\\.$", "")
 							+ ". Of keys that are valid only together, all but the last need \"force\": true");
 		}
+	}
+
+	/**
+	 * A constructor may supply a whole map or record only while none of its keys is set.
+	 */
+	private Optional<String> findChangedSibling(String key, Map<String, @Nullable String> after) {
+		return effective().entrySet()
+			.stream()
+			.filter((before) -> before.getValue() != null && !before.getValue().isEmpty()
+					&& this.binder.areSiblings(key, before.getKey())
+					&& !before.getValue().equals(after.get(before.getKey())))
+			.map(Map.Entry::getKey)
+			.findFirst();
 	}
 
 	private boolean isMeant(String key, String value) {

@@ -70,6 +70,17 @@ final class RecordBinder<T extends Record> {
 		return Spelling.beginsWith(key, this.prefixLetters);
 	}
 
+	/**
+	 * Returns whether two keys belong to one component, and neither contains the other.
+	 */
+	boolean areSiblings(String key, String other) {
+		ConfigurationPropertyName one = ValueSource.nameOf(key);
+		ConfigurationPropertyName two = ValueSource.nameOf(other);
+		int size = this.prefix.getNumberOfElements() + 1;
+		return one.chop(size).equals(two.chop(size)) && !one.isAncestorOf(two) && !two.isAncestorOf(one)
+				&& !Spelling.lettersOf(key).equals(Spelling.lettersOf(other));
+	}
+
 	/** Returns whether a key consists of the prefix and further elements. */
 	boolean isBelowPrefix(String key) {
 		return covers(key) && this.prefix.isAncestorOf(ValueSource.nameOf(key));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -80,6 +81,17 @@ class BoundValueChangesTests {
 	void theRecordsKeysItsEntriesAndKeysOutsideItsPrefixAreFree(String key) {
 		assertThat(this.service.set(key, "1")).isEqualTo("204");
 		assertThat(this.values.all()).containsExactly(entry(key, "1"));
+	}
+
+	@Test
+	void aKeyThatWouldDropTheOtherDefaultsOfAConstructorIsRefused() {
+		Supplier<Coded> coded = this.service.bind("coded", Coded.class);
+		assertThat(this.service.set("coded.window.from", "4")).startsWith("400").contains("'coded.window.to'");
+		assertThat(this.service.set("coded.blocked.aa", "false")).startsWith("400").contains("'coded.blocked.bb'");
+		assertThat(this.service.set("coded.limit", "5")).as("beside a default that differs each time").isEqualTo("204");
+		assertThat(this.service.force("coded.window.to", "9")).isEqualTo("204");
+		assertThat(this.service.set("coded.window.from", "4")).isEqualTo("204");
+		assertThat(coded.get().window()).isEqualTo(new Coded.Window(4, 9));
 	}
 
 	@Test
@@ -429,6 +441,19 @@ class BoundValueChangesTests {
 
 		Discount {
 			Assert.isTrue(enabled == (duration != null), "only an enabled discount has a duration");
+		}
+
+	}
+
+	record Coded(Window window, Map<String, Boolean> blocked, int limit, UUID salt) {
+
+		Coded {
+			window = (window != null) ? window : new Window(3, 9);
+			blocked = (blocked != null) ? blocked : Map.of("aa", true, "bb", true);
+			salt = (salt != null) ? salt : UUID.randomUUID();
+		}
+
+		record Window(int from, int to) {
 		}
 
 	}
