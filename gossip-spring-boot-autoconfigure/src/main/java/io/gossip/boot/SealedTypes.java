@@ -18,6 +18,7 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
@@ -25,7 +26,8 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedConstructor;
-import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
@@ -52,6 +54,9 @@ final class SealedTypes {
 	/** The abstract types that Jackson cannot read, each with its subtypes. */
 	private final Map<Class<?>, Collection<NamedType>> unreadable = new HashMap<>();
 
+	/** The types for which an annotation chooses the JSON, if only in one place. */
+	private final Set<Class<?>> customized = new HashSet<>();
+
 	/** Jackson builds the deserializer of a subtype only for the first such message. */
 	private final Deque<JavaType> unvisited = new ArrayDeque<>();
 
@@ -70,31 +75,20 @@ final class SealedTypes {
 		Assert.isTrue(payload.isSealed() || !types.unreadable.containsKey(payload) || !types.isSentEmpty,
 				() -> "Every message of the abstract type " + payload.getName() + " would be sent as {}."
 						+ " Make it sealed, or annotate it with @JsonTypeInfo(use = NAME) and @JsonSubTypes");
-		types.unreadable.keySet().removeIf((type) -> !type.isSealed());
+		types.unreadable.keySet().removeIf((type) -> !type.isSealed() || types.customized.contains(type));
 		types.unreadable.forEach(SealedTypes::checkNames);
 		AnnotationIntrospector names = new NopAnnotationIntrospector() {
 
 			@Override
 			public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated element) {
-				return types.findTypeInfo(element);
+				return (element instanceof AnnotatedClass && types.unreadable.containsKey(element.getRawType()))
+						? BY_NAME : null;
 			}
 
 		};
 		JsonMapper.Builder builder = mapper.rebuild();
 		return builder.annotationIntrospector(AnnotationIntrospector.pair(builder.annotationIntrospector(), names))
 			.build();
-	}
-
-	private JsonTypeInfo.@Nullable Value findTypeInfo(Annotated element) {
-		Class<?> type = (element instanceof AnnotatedMethod setter && setter.getParameterCount() == 1)
-				? setter.getRawParameterType(0) : element.getRawType();
-		if (!this.unreadable.containsKey(type)) {
-			return null;
-		}
-		if (element instanceof AnnotatedClass) {
-			return BY_NAME;
-		}
-		return element.hasAnnotation(JsonDeserialize.class) ? BY_NAME.withIdType(JsonTypeInfo.Id.NONE) : null;
 	}
 
 	private void inspect(JsonMapper mapper, Class<?> payload) {
@@ -104,6 +98,7 @@ final class SealedTypes {
 			public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 					ValueDeserializer<?> deserializer) {
 				onDeserializer(config, bean, deserializer);
+				bean.get().findProperties().forEach((property) -> onProperty(property, payload));
 				return deserializer;
 			}
 
@@ -143,6 +138,27 @@ final class SealedTypes {
 		}
 		if (!isNamed) {
 			this.unreadable.put(bean.getBeanClass(), family);
+		}
+		if (bean.get().findJsonValueAccessor() != null || bean.getClassAnnotations().has(JsonSerialize.class)) {
+			this.customized.add(bean.getBeanClass());
+		}
+	}
+
+	private void onProperty(BeanPropertyDefinition property, Class<?> payload) {
+		AnnotatedMember member = property.getPrimaryMember();
+		if (member == null) {
+			return;
+		}
+		JavaType type = property.getPrimaryType();
+		JsonDeserialize custom = member.getAnnotation(JsonDeserialize.class);
+		// With "as", a container only chooses its own class.
+		boolean isCustom = custom != null
+				&& (!type.hasContentType() || custom.as() == Void.class || custom.contentAs() != Void.class);
+		while (type.hasContentType()) {
+			type = type.getContentType();
+		}
+		if ((isCustom || member.hasAnnotation(JsonTypeInfo.class)) && !type.hasRawClass(payload)) {
+			this.customized.add(type.getRawClass());
 		}
 	}
 

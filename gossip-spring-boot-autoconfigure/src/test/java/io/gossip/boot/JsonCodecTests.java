@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.Codec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,23 @@ class JsonCodecTests {
 		assertThat(JsonCodec.of(type).encode(type.cast(payload))).asString()
 			.isEqualTo(new String(plain, StandardCharsets.UTF_8));
 		assertThat(JsonCodec.of(type).decode(plain)).isEqualTo(payload);
+	}
+
+	@Test
+	void aTypeThatPropertiesHandleThemselvesKeepsItsBytes() {
+		assertThatItKeepsItsBytes(Annotated.class,
+				new Annotated(new Twins.Left.Same(), List.of(new Manual("kim")), null));
+	}
+
+	@Test
+	void theClassOfAListDoesNotKeepItsElementsFromTravelling() {
+		assertThat(roundTrip(Linked.class, new Linked(new ArrayDeque<>(List.of(new Automatic())))))
+			.contains("Automatic");
+	}
+
+	@Test
+	void aSealedTypeWithAValueOfItsOwnCanBePublishedAsThatValue() {
+		assertThat(JsonCodec.of(Money.class).encode(new Money.Euros("E3"))).asString().isEqualTo("\"E3\"");
 	}
 
 	@Test
@@ -267,6 +287,23 @@ class JsonCodecTests {
 	record Readable(ZoneId zone, ByteBuffer bytes, Created created, Aliased aliased, Named named,
 			@JsonDeserialize(as = Manual.class) Reason reason,
 			@JsonDeserialize(contentAs = Closed.class) List<Ended> ends) {
+	}
+
+	record Annotated(@JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS) Twins twin,
+			@JsonDeserialize(contentAs = Manual.class) List<Reason> reasons, Reason absent) {
+	}
+
+	record Linked(@JsonDeserialize(as = ArrayDeque.class) Collection<Reason> reasons) {
+	}
+
+	sealed interface Money {
+
+		@JsonValue
+		String text();
+
+		record Euros(String text) implements Money {
+		}
+
 	}
 
 	interface Marker {
