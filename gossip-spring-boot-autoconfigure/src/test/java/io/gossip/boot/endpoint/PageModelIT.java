@@ -124,6 +124,7 @@ class PageModelIT {
 			orders, 2; orders, 1  | All 12 members are healthy; 2 members failed earlier
 			orders, 4; orders, 3.5| orders-2 failed; orders-1 failed 5 min ago
 			orders, 6             | 2 members failed
+			orders, 5.05          | orders-2 failed; orders-1 failed 5 min ago
 			quotes, 1             | 2 members failed
 			orders, 1, found      | 2 members failed
 			orders, 1, restart    | 2 members failed
@@ -142,6 +143,7 @@ class PageModelIT {
 					return change === 'Failed' ? [{ ...event, kind: change, time: ago(2) }, event]
 				: [{ ...event, change }];
 				}).reverse();
+				answer.events.push({ kind: 'Failed', id: answer.members[0].id, time: ago(5), suspectedMillis: 4000 });
 				return read(answer).facts.map(({ title }) => title).join('; ');
 				""".formatted(joins))).isEqualTo(facts);
 	}

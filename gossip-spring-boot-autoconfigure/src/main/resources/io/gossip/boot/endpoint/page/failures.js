@@ -3,7 +3,7 @@
 
 /**
  * @typedef {{ id: string, name: string, state: string, since?: string, metadata: Record<string, string> }} Member
- * @typedef {{ kind: string, change?: string, id?: string, member?: string, time: string }} Event
+ * @typedef {{ kind: string, change?: string, id?: string, member?: string, time: string, suspectedMillis?: number }} Event
  */
 
 /** After ten minutes, a failure is over, a member that left is no longer on the map, and this node is no longer new. */
@@ -19,13 +19,16 @@ export const RECENT_MILLIS = 600_000;
 export function pastFailures({ members, events }, failed, now) {
 	const failedAt = (/** @type {Member} */ { since }) => (since ? Date.parse(since) : now);
 	const services = new Map(members.map(({ id, metadata }) => [id, metadata['gossip.service']]));
+	// A replacement can join while a silent member is still only suspected.
+	const suspectedMillis = (/** @type {Member} */ member) =>
+		events.find(({ kind, id }) => kind === 'Failed' && id === member.id)?.suspectedMillis ?? 0;
 	const oldestFirst = [...failed].sort((a, b) => failedAt(a) - failedAt(b));
 	const past = new Set();
 	for (const { id = '', time } of arrivals(events)) {
 		const replaced = services.has(id) && oldestFirst.find((member) => {
 			const millisAfter = Date.parse(time) - failedAt(member);
 			return !past.has(member.id) && member.id !== id && services.get(member.id) === services.get(id)
-				&& millisAfter >= 0 && millisAfter <= RECENT_MILLIS;
+				&& millisAfter >= -suspectedMillis(member) && millisAfter <= RECENT_MILLIS;
 		});
 		if (replaced) {
 			past.add(replaced.id);
