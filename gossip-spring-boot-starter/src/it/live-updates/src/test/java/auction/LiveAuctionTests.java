@@ -103,10 +103,7 @@ class LiveAuctionTests {
 			.doesNotContain("id:1350\n");
 
 		// This is what a crash between a commit and its message leaves behind.
-		JdbcClient.create(this.database)
-			.sql("WITH next AS (UPDATE bid_counter SET last_number = last_number + 1 RETURNING last_number)"
-					+ " INSERT INTO bids SELECT last_number, 'last', 1 FROM next")
-			.update();
+		bidWithoutMessage();
 		this.serving.remove(killed);
 		killed.process.kill();
 		awaitCompleteBrowsers();
@@ -123,6 +120,23 @@ class LiveAuctionTests {
 			assertThat(successor.process.output()).doesNotContain("ERROR");
 		}
 		awaitCompleteBrowsers();
+	}
+
+	@Test
+	void aBidThatWasNotAnnouncedArrivesAllTheSame() throws Exception {
+		launch("--catch-up=1s");
+		openBrowser(0);
+		bid(this.serving, 1, "first").get();
+		awaitCompleteBrowsers();
+		bidWithoutMessage();
+		awaitCompleteBrowsers();
+	}
+
+	private void bidWithoutMessage() {
+		JdbcClient.create(this.database)
+			.sql("WITH next AS (UPDATE bid_counter SET last_number = last_number + 1 RETURNING last_number)"
+					+ " INSERT INTO bids SELECT last_number, 'last', 1 FROM next")
+			.update();
 	}
 
 	private Instance launch(String... arguments) {
