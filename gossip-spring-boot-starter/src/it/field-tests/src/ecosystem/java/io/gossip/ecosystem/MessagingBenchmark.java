@@ -179,6 +179,8 @@ class MessagingBenchmark {
 		String blockingRate = rate(blocking);
 		String pacedRate = rate(paced);
 		int lost = 2 * BURSTS * BURST * SUBSCRIBERS - this.heard.get();
+		// Bursts do not warm up the path of a lone message.
+		sorted(5 * LONE_MESSAGES, blocking, 1);
 		long[] lone = sorted(LONE_MESSAGES, blocking, 1);
 		members.close.run();
 		return String.format(Locale.ROOT, "%s | %s | %,d | %.2f ms", blockingRate, pacedRate, lost,
