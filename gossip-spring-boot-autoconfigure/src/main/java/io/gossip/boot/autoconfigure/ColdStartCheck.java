@@ -1,9 +1,14 @@
 package io.gossip.boot.autoconfigure;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
 import io.gossip.NodePhase;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeStart;
 import io.gossip.spi.NodeStart.UnreadTable;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
@@ -34,6 +39,8 @@ final class ColdStartCheck implements SmartLifecycle {
 
 	private volatile boolean hasStarted;
 
+	private volatile @Nullable MissingRequirementException failure;
+
 	ColdStartCheck(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
 		this.node = node;
 		this.start = node.services().start();
@@ -49,6 +56,11 @@ final class ColdStartCheck implements SmartLifecycle {
 
 	@Override
 	public void start() {
+		MissingRequirementException caught = this.failure;
+		if (caught != null) {
+			// A bean has caught it when it wrote a value.
+			throw caught;
+		}
 		this.hasStarted = true;
 		// Only the running node can tell whether another instance stands in.
 		if (isChecked() && (this.node.phase() != NodePhase.STOPPED || !this.start.isValueTableReadable())) {
@@ -82,6 +94,15 @@ final class ColdStartCheck implements SmartLifecycle {
 			check();
 		}
 		failIfOutdated();
+	}
+
+	/** Like {@link #beforeWrite}, for a write that cannot wait for the table. */
+	CompletionStage<Void> writeAsync(String key, Supplier<CompletionStage<Void>> write) {
+		return (this.starter.earlyReads.hasGotDefault(key) && isChecked())
+				? CompletableFuture.failedStage(new IllegalStateException("The value '" + key
+						+ "' was not changed, because"
+						+ " it was read while the table gossip_values could not be, and the saved value would be lost"))
+				: write.get();
 	}
 
 	/** Throws if flags would have their defaults, or jobs would wait for ever. */
@@ -125,7 +146,9 @@ final class ColdStartCheck implements SmartLifecycle {
 	private MissingRequirementException fail(String problem, String action) {
 		this.starter.endStart();
 		this.node.halt();
-		return new MissingRequirementException(problem, action);
+		MissingRequirementException refusal = new MissingRequirementException(problem, action);
+		this.failure = refusal;
+		return refusal;
 	}
 
 	/** Stays true, because a context that is started again keeps its values. */

@@ -48,8 +48,11 @@ final class EarlyReads {
 					|| !value.writer().equals(this.node.cluster().localMember().name()));
 	}
 
+	/** Returns whether a key was read without the table, by itself or among others. */
 	boolean hasGotDefault(String key) {
-		return this.defaults.containsKey(key);
+		return this.defaults.keySet()
+			.stream()
+			.anyMatch((subject) -> key.equals(subject) || !(subject instanceof String));
 	}
 
 	/** Returns whether a value has arrived for one of the defaults. */

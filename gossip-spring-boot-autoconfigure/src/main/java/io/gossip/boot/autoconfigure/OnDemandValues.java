@@ -52,7 +52,7 @@ final class OnDemandValues implements ClusterValues {
 
 	@Override
 	public CompletionStage<Void> putAsync(String key, String value) {
-		return this.values.putAsync(key, value);
+		return this.check.writeAsync(key, () -> this.values.putAsync(key, value));
 	}
 
 	@Override
@@ -64,7 +64,7 @@ final class OnDemandValues implements ClusterValues {
 
 	@Override
 	public CompletionStage<Void> removeAsync(String key) {
-		return this.values.removeAsync(key);
+		return this.check.writeAsync(key, () -> this.values.removeAsync(key));
 	}
 
 	@Override

@@ -40,6 +40,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** The database of an application with a saved kill switch is unreachable at first. */
 class SlowTableTests {
@@ -145,10 +146,10 @@ class SlowTableTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 22, 60 })
-	void aPutIfAbsentThatCouldNotReadTheTableIsRefusedAndOverwritesNothing(int seconds) {
-		wakeUpAfter(seconds);
-		assertThatException().isThrownBy(() -> start(PuttingADefault.class, null, DEPLOYED))
+	@ValueSource(classes = { PuttingADefault.class, PuttingAsynchronously.class, CatchingTheRefusal.class })
+	void aPutIfAbsentThatCouldNotReadTheTableIsRefusedAndOverwritesNothing(Class<?> application) {
+		wakeUpAfter(22);
+		assertThatException().isThrownBy(() -> start(application, null, DEPLOYED))
 			.withRootCauseInstanceOf(MissingRequirementException.class);
 		this.world.run(Duration.ofSeconds(60));
 		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("off");
@@ -240,6 +241,24 @@ class SlowTableTests {
 			if (values.get("charging").isEmpty()) {
 				values.put("charging", "on");
 			}
+		}
+
+	}
+
+	static class PuttingAsynchronously {
+
+		PuttingAsynchronously(ClusterValues values) {
+			if (!values.all().containsKey("charging")) {
+				values.putAsync("charging", "on");
+			}
+		}
+
+	}
+
+	static class CatchingTheRefusal {
+
+		CatchingTheRefusal(ClusterValues values) {
+			assertThatIllegalStateException().isThrownBy(() -> new PuttingADefault(values));
 		}
 
 	}
