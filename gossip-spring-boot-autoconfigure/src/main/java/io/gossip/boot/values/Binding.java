@@ -18,6 +18,8 @@ import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.StringUtils;
+
 /**
  * Keeps the latest valid settings that the cluster values below one prefix result in.
  * They are bound when a value changes, so reading them never waits.
@@ -123,8 +125,8 @@ final class Binding<T extends Record> {
 						&& !ValueSource.nameOf(key).isAncestorOf(ValueSource.nameOf(other)))
 				.map((other) -> cannot + "'" + other + "' would lose its effect" + ClusterTypedValues.FORCE)
 				.min(Comparator.naturalOrder())
-				.or(() -> findChangedSibling(key, keys).map((other) -> cannot + "that would also change '" + other
-						+ "', whose default comes from code that gives way to any value beside it"
+				.or(() -> findDroppedSibling(key, candidate, keys).map((other) -> cannot + "that would also change '"
+						+ other + "', whose default comes from code that gives way to any value beside it"
 						+ ClusterTypedValues.FORCE))
 				.orElse(null);
 			return new Preview(displaced, bound.used().contains(key),
@@ -142,15 +144,28 @@ final class Binding<T extends Record> {
 
 	/**
 	 * A constructor may supply a whole map or record only while none of its keys is set.
+	 * Unlike a default that is derived from the key, such a one also goes if the key is
+	 * set to the value that it has. A random default differs each time.
 	 */
-	private Optional<String> findChangedSibling(String key, Map<String, @Nullable String> after) {
-		return effective().entrySet()
+	private Optional<String> findDroppedSibling(String key, Map<String, String> candidate,
+			Map<String, @Nullable String> after) {
+		SortedMap<String, @Nullable String> before = effective();
+		List<String> changed = before.keySet()
 			.stream()
-			.filter((before) -> before.getValue() != null && !before.getValue().isEmpty()
-					&& this.binder.areSiblings(key, before.getKey())
-					&& !before.getValue().equals(after.get(before.getKey())))
-			.map(Map.Entry::getKey)
-			.findFirst();
+			.filter((other) -> StringUtils.hasLength(before.get(other)) && this.binder.areSiblings(key, other)
+					&& !Objects.equals(before.get(other), after.get(other)))
+			.toList();
+		if (changed.isEmpty()) {
+			return Optional.empty();
+		}
+		Map<String, String> unchanged = new TreeMap<>(candidate);
+		before.forEach((listed, text) -> {
+			if (text != null && Spelling.lettersOf(listed).equals(Spelling.lettersOf(key))) {
+				unchanged.put(key, text);
+			}
+		});
+		Map<String, @Nullable String> probed = this.binder.keysOf(this.binder.bind(unchanged));
+		return changed.stream().filter((other) -> Objects.equals(after.get(other), probed.get(other))).findFirst();
 	}
 
 	private boolean isMeant(String key, String value) {

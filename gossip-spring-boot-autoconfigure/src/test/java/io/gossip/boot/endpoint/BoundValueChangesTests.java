@@ -89,6 +89,8 @@ class BoundValueChangesTests {
 		assertThat(this.service.set("coded.window.from", "4")).startsWith("400").contains("'coded.window.to'");
 		assertThat(this.service.set("coded.blocked.aa", "false")).startsWith("400").contains("'coded.blocked.bb'");
 		assertThat(this.service.set("coded.limit", "5")).as("beside a default that differs each time").isEqualTo("204");
+		assertThat(this.service.set("coded.backoff.delay", "5")).as("beside a derived and a random default")
+			.isEqualTo("204");
 		assertThat(this.service.force("coded.window.to", "9")).isEqualTo("204");
 		assertThat(this.service.set("coded.window.from", "4")).isEqualTo("204");
 		assertThat(coded.get().window()).isEqualTo(new Coded.Window(4, 9));
@@ -445,12 +447,21 @@ class BoundValueChangesTests {
 
 	}
 
-	record Coded(Window window, Map<String, Boolean> blocked, int limit, UUID salt) {
+	record Coded(Window window, Map<String, Boolean> blocked, int limit, UUID salt, @DefaultValue Backoff backoff) {
 
 		Coded {
 			window = (window != null) ? window : new Window(3, 9);
 			blocked = (blocked != null) ? blocked : Map.of("aa", true, "bb", true);
 			salt = (salt != null) ? salt : UUID.randomUUID();
+		}
+
+		record Backoff(@DefaultValue("2") int delay, Integer maxDelay, UUID jitter) {
+
+			Backoff {
+				maxDelay = (maxDelay != null) ? maxDelay : 10 * delay;
+				jitter = (jitter != null) ? jitter : UUID.randomUUID();
+			}
+
 		}
 
 		record Window(int from, int to) {
