@@ -35,6 +35,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
+import tools.jackson.databind.util.Converter;
 
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
@@ -151,9 +152,7 @@ final class SealedTypes {
 		}
 		JavaType type = property.getPrimaryType();
 		JsonDeserialize custom = member.getAnnotation(JsonDeserialize.class);
-		// With "as", a container only chooses its own class.
-		boolean isCustom = custom != null
-				&& (!type.hasContentType() || custom.as() == Void.class || custom.contentAs() != Void.class);
+		boolean isCustom = custom != null && (!type.hasContentType() || choosesElements(custom));
 		while (type.hasContentType()) {
 			type = type.getContentType();
 		}
@@ -170,6 +169,13 @@ final class SealedTypes {
 		return !(deserializer instanceof AbstractDeserializer) && !(deserializer instanceof BeanDeserializerBase plain
 				&& plain.getValueInstantiator().getWithArgsCreator() instanceof AnnotatedConstructor creator
 				&& creator.getDeclaringClass() == bean.getBeanClass() && bean.get().getFactoryMethods().isEmpty());
+	}
+
+	private static boolean choosesElements(JsonDeserialize container) {
+		return container.contentAs() != Void.class || container.using() != ValueDeserializer.None.class
+				|| container.contentUsing() != ValueDeserializer.None.class
+				|| container.converter() != Converter.None.class
+				|| container.contentConverter() != Converter.None.class;
 	}
 
 	private static JavaType subtype(DeserializationConfig config, JavaType parent, Class<?> subtype) {

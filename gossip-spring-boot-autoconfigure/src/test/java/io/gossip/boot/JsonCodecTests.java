@@ -115,8 +115,8 @@ class JsonCodecTests {
 	}
 
 	@Test
-	void theClassOfAListDoesNotKeepItsElementsFromTravelling() {
-		assertThat(roundTrip(Linked.class, new Linked(new ArrayDeque<>(List.of(new Automatic())))))
+	void theClassOfAListOrOfKeysDoesNotKeepTheElementsFromTravelling() {
+		assertThat(roundTrip(Linked.class, new Linked(new ArrayDeque<>(List.of(new Automatic())), null)))
 			.contains("Automatic");
 	}
 
@@ -293,7 +293,8 @@ class JsonCodecTests {
 			@JsonDeserialize(contentAs = Manual.class) List<Reason> reasons, Reason absent) {
 	}
 
-	record Linked(@JsonDeserialize(as = ArrayDeque.class) Collection<Reason> reasons) {
+	record Linked(@JsonDeserialize(as = ArrayDeque.class) Collection<Reason> reasons,
+			@JsonDeserialize(keyAs = String.class) Map<Object, Reason> byKey) {
 	}
 
 	sealed interface Money {
