@@ -164,6 +164,20 @@ class PacedPublishTests {
 		assertThat(this.heard.get(1)).hasSize(60_000).filteredOn((number) -> number >= 0).isEqualTo(numbers(45_000));
 	}
 
+	@Test
+	void aSteadyPublisherThatKeepsASlowListenerBusyDoesNotStarveALoop() {
+		slowDown(1, Duration.ofMillis(700));
+		topic(2).publish(-1 + PADDING);
+		this.world.run(Duration.ofMillis(10));
+		for (int tick = 0; tick < 500; tick++) {
+			this.world.after(Duration.ofMillis(10L * tick),
+					() -> IntStream.range(0, 10).forEach((_) -> topic(2).publishAsync(-1 + PADDING)));
+		}
+		burst(0, 45_000);
+		this.world.run(Duration.ofSeconds(60));
+		assertThat(this.heard.get(1)).hasSize(50_001).filteredOn((number) -> number >= 0).isEqualTo(numbers(45_000));
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 2 })
 	void aSlowListenerLosesNothingOfTwoPublishersThatTakeTurns(int first) {
