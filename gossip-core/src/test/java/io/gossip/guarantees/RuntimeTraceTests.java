@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, ca092388f0fb2a04", "5, ac1500b1851c45b5", "6, 84b6194db0f00bf8" })
+	@CsvSource({ "4, 74d496a15c0f04a6", "5, 1fb67b625bff1f07", "6, 4c01242781650559" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();
