@@ -88,6 +88,10 @@ final class Binding<T extends Record> {
 				: Optional.empty();
 	}
 
+	boolean covers(String key) {
+		return this.binder.covers(key);
+	}
+
 	/** Returns whether the settings have a value from exactly this key. */
 	boolean uses(String key) {
 		return this.state.bound.used().contains(key);
@@ -164,8 +168,18 @@ final class Binding<T extends Record> {
 				unchanged.put(key, text);
 			}
 		});
-		Map<String, @Nullable String> probed = this.binder.keysOf(this.binder.bind(unchanged));
-		return changed.stream().filter((other) -> Objects.equals(after.get(other), probed.get(other))).findFirst();
+		try {
+			Map<String, @Nullable String> probed = this.binder.keysOf(this.binder.bind(unchanged));
+			Map<String, @Nullable String> again = this.binder.keysOf(this.binder.bind(unchanged));
+			return changed.stream()
+				.filter((other) -> !Objects.equals(before.get(other), probed.get(other))
+						&& Objects.equals(probed.get(other), again.get(other)))
+				.findFirst();
+		}
+		catch (RuntimeException ex) {
+			// The key's own value was valid only beside the default that has gone.
+			return Optional.of(changed.getFirst());
+		}
 	}
 
 	private boolean isMeant(String key, String value) {

@@ -86,7 +86,9 @@ class BoundValueChangesTests {
 	@Test
 	void aKeyThatWouldDropTheOtherDefaultsOfAConstructorIsRefused() {
 		Supplier<Coded> coded = this.service.bind("coded", Coded.class);
-		assertThat(this.service.set("coded.window.from", "4")).startsWith("400").contains("'coded.window.to'");
+		assertThat(this.service.set("coded.window.to", "4")).startsWith("400").contains("'coded.window.from'");
+		assertThat(this.service.set("coded.window.from", "0")).startsWith("400").contains("'coded.window.to'");
+		assertThat(this.service.set("coded.slow.delay", "5")).startsWith("400").contains("'coded.slow.max-delay'");
 		assertThat(this.service.set("coded.blocked.aa", "false")).startsWith("400").contains("'coded.blocked.bb'");
 		assertThat(this.service.set("coded.limit", "5")).as("beside a default that differs each time").isEqualTo("204");
 		assertThat(this.service.set("coded.backoff.delay", "5")).as("beside a derived and a random default")
@@ -447,11 +449,13 @@ class BoundValueChangesTests {
 
 	}
 
-	record Coded(Window window, Map<String, Boolean> blocked, int limit, UUID salt, @DefaultValue Backoff backoff) {
+	record Coded(Window window, Map<String, Boolean> blocked, int limit, UUID salt, @DefaultValue Backoff backoff,
+			Backoff slow) {
 
 		Coded {
 			window = (window != null) ? window : new Window(3, 9);
 			blocked = (blocked != null) ? blocked : Map.of("aa", true, "bb", true);
+			slow = (slow != null) ? slow : new Backoff(2, 500, null);
 			salt = (salt != null) ? salt : UUID.randomUUID();
 		}
 
@@ -465,6 +469,11 @@ class BoundValueChangesTests {
 		}
 
 		record Window(int from, int to) {
+
+			Window {
+				Assert.isTrue(from <= to, "The window ends before it begins");
+			}
+
 		}
 
 	}
