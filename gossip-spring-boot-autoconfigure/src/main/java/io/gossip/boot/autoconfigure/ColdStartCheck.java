@@ -98,7 +98,9 @@ final class ColdStartCheck implements SmartLifecycle {
 
 	/** Like {@link #beforeWrite}, for a write that cannot wait for the table. */
 	CompletionStage<Void> writeAsync(String key, Supplier<CompletionStage<Void>> write) {
-		return (this.starter.earlyReads.hasGotDefault(key) && isChecked())
+		boolean isBlind = !this.hasStarted && this.starter.earlyReads.hasGotDefault(key) && isChecked()
+				&& ((this.start.unreadTable() != null && lacksFlags()) || this.starter.earlyReads.isOutdated());
+		return isBlind
 				? CompletableFuture.failedStage(new IllegalStateException("The value '" + key
 						+ "' was not changed, because"
 						+ " it was read while the table gossip_values could not be, and the saved value would be lost"))

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.gossip.node.GossipNode;
@@ -18,8 +19,8 @@ final class EarlyReads {
 
 	private final Instant created;
 
-	/** Tells for each thing that was read whether it has changed since. */
-	private final Map<Object, BooleanSupplier> defaults = new ConcurrentHashMap<>();
+	/** By the thing that was read. */
+	private final Map<Object, Read> defaults = new ConcurrentHashMap<>();
 
 	private volatile boolean isClosed;
 
@@ -28,11 +29,11 @@ final class EarlyReads {
 		this.created = node.services().now();
 	}
 
-	<T> T read(Object subject, Supplier<T> read) {
+	<T> T read(Object subject, Predicate<String> keys, Supplier<T> read) {
 		boolean isBlind = !this.isClosed && this.node.services().start().unreadTable() != null && !hasValues();
 		T result = read.get();
 		if (isBlind) {
-			this.defaults.putIfAbsent(subject, () -> !result.equals(read.get()));
+			this.defaults.putIfAbsent(subject, new Read(keys, () -> !result.equals(read.get())));
 		}
 		return result;
 	}
@@ -50,20 +51,21 @@ final class EarlyReads {
 
 	/** Returns whether a key was read without the table, by itself or among others. */
 	boolean hasGotDefault(String key) {
-		return this.defaults.keySet()
-			.stream()
-			.anyMatch((subject) -> key.equals(subject) || !(subject instanceof String));
+		return this.defaults.values().stream().anyMatch((read) -> read.keys.test(key));
 	}
 
 	/** Returns whether a value has arrived for one of the defaults. */
 	boolean isOutdated() {
-		return this.defaults.values().stream().anyMatch(BooleanSupplier::getAsBoolean) && hasValues();
+		return this.defaults.values().stream().anyMatch((read) -> read.hasChanged.getAsBoolean()) && hasValues();
 	}
 
 	/** Ends the start. */
 	void close() {
 		this.isClosed = true;
 		this.defaults.clear();
+	}
+
+	private record Read(Predicate<String> keys, BooleanSupplier hasChanged) {
 	}
 
 }

@@ -30,17 +30,17 @@ final class OnDemandValues implements ClusterValues {
 
 	@Override
 	public Optional<String> get(String key) {
-		return this.starter.readValues(key, () -> this.values.get(key));
+		return this.starter.readValues(key, key::equals, () -> this.values.get(key));
 	}
 
 	@Override
 	public SortedMap<String, String> all() {
-		return this.starter.readValues(this, this.values::all);
+		return this.starter.readValues(this, (_) -> true, this.values::all);
 	}
 
 	@Override
 	public SortedMap<String, ClusterValue> entries() {
-		return this.starter.readValues(this, this.values::entries);
+		return this.starter.readValues(this, (_) -> true, this.values::entries);
 	}
 
 	@Override

@@ -70,7 +70,8 @@ public final class ClusterTypedValues implements TypedValues, SmartApplicationLi
 		shared.follow();
 		this.starter.expectValues();
 		Supplier<T> settings = shared::settings;
-		return () -> this.starter.readValues(shared, settings);
+		Predicate<String> keys = shared::covers;
+		return () -> this.starter.readValues(shared, keys, settings);
 	}
 
 	/**

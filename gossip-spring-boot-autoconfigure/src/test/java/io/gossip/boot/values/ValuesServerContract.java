@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
+import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.spi.NodeServices;
 import io.gossip.testing.TemporaryHome;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -125,7 +127,7 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 		pauseAndStop();
 		execute("REVOKE SELECT ON gossip_values FROM app");
 		try (ConfigurableApplicationContext context = deployAsUser(Migrating.class)) {
-			assertThat(whenReady(context)).containsOnlyKeys("other");
+			assertThat(whenReady(context)).containsOnlyKeys("other", "deployed.limit");
 		}
 	}
 
@@ -256,14 +258,20 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 
 	}
 
+	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
 	static class Migrating extends WithJob {
 
 		private final String sms;
 
-		Migrating(ClusterJobs jobs, ClusterValues values, ValuesServerContract database) throws SQLException {
+		Migrating(ClusterJobs jobs, ClusterValues values, TypedValues records, ValuesServerContract database)
+				throws SQLException {
 			super(jobs);
 			this.sms = values.get("sms").orElse("on");
+			values.put("deployed.limit", Integer.toString(records.bind("checkout", Checkout.class).get().limit()));
 			database.execute("GRANT SELECT ON gossip_values TO app");
+		}
+
+		record Checkout(int limit) {
 		}
 
 	}
