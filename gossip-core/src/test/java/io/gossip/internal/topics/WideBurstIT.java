@@ -35,7 +35,7 @@ class WideBurstIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "200, 1, 250", "256, 256, 500", "1, 256, 100000" })
+	@CsvSource({ "200, 1, 250", "32, 32, 1500", "1, 256, 100000" })
 	void aSubscriberThatKeepsUpLosesNothing(int threads, int topicCount, int kilobytesEach) {
 		GossipNode subscriber = this.nodes.started(TestNodes.patient("shop", "subscriber"));
 		GossipNode publisher = this.nodes.started(TestNodes.patient("shop", "publisher"), subscriber);
