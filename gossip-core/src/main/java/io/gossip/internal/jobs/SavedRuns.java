@@ -126,13 +126,19 @@ public final class SavedRuns {
 		if (!isOverdue(saved) || isSkipped || runsAnyway) {
 			this.host.write(saved);
 		}
-		else if (!job.timetable().beginsAtOnce()) {
+		else if (!job.timetable().beginsAtOnce() && !wasRequested(job, due)) {
 			this.warnings.raise(Warning.JOB_MISSED, job.name(),
 					"No run of " + job + " for " + due
 							+ " or later is known to have finished. It is not made up, because the saved record is more"
 							+ " than an hour overdue and may be outdated, as after a restored backup. If that run is"
 							+ " missing, request it with its time.");
 		}
+	}
+
+	/** An operator may have answered the warning of an earlier owner. */
+	private boolean wasRequested(Declaration job, @Nullable Instant due) {
+		JobRecord requested = this.host.recordOf(JobRecord.requestId(job.name()));
+		return requested != null && due != null && !requested.givenTime().isBefore(due);
 	}
 
 	/**

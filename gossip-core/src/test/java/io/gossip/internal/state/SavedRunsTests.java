@@ -167,9 +167,13 @@ class SavedRunsTests {
 	}
 
 	private GossipNode named(String service, GossipNode seed, Path directory, ValueStorage store) {
+		return named(service, 0, seed, directory, store);
+	}
+
+	private GossipNode named(String service, int replica, GossipNode seed, Path directory, ValueStorage store) {
 		return this.database.hosts.host()
 			.install(
-					SimulatedHosts.named(service + "-0")
+					SimulatedHosts.named(service + "-" + replica)
 						.set(Settings.SERVICE, service)
 						.set(Settings.STATE_DIRECTORY, directory)
 						.set(Settings.VALUES_STORE, store)
@@ -200,6 +204,24 @@ class SavedRunsTests {
 		assertThat(warningsOf(this.node)).singleElement().asString().contains("job 'job' for " + FIRST_TIME);
 		runUntil(FIRST_TIME.plus(Duration.ofDays(1)).plus(MINUTE));
 		assertThat(this.runs).containsExactly(FIRST_TIME, FIRST_TIME.plus(Duration.ofDays(1)));
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "FILE", "MEMORY" })
+	void aSecondNamedInstanceDoesNotWarnOfARunThatHasBeenRequestedSince(ValueStorage store, @TempDir Path one,
+			@TempDir Path two) {
+		GossipNode first = start(named("orders", 0, null, one, store));
+		start(named("orders", 1, first, two, store));
+		this.database.stop(first);
+		stopUntil(FIRST_TIME.plus(HOUR.multipliedBy(5)));
+		first = start(named("orders", 0, null, one, store));
+		assertThat(warningsOf(first)).hasSize(1);
+		first.cluster().jobs().runNow("job", FIRST_TIME);
+		GossipNode second = start(named("orders", 1, first, two, store));
+		this.database.stop(first);
+		this.database.run(MINUTE);
+		assertThat(this.runs).containsExactly(FIRST_TIME);
+		assertThat(warningsOf(second)).isEmpty();
 	}
 
 	@Test
