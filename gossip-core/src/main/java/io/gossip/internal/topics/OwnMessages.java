@@ -9,6 +9,12 @@ import io.gossip.internal.protocol.GossipMessage;
  */
 final class OwnMessages {
 
+	/**
+	 * Even with a spent budget, there is room for the window that a loop may publish
+	 * after it has filled half.
+	 */
+	private static final int MIN_ROOM_BYTES = 3 * Pace.MAX_WINDOW_BYTES;
+
 	private final MessageBudget budget;
 
 	private int count;
@@ -35,11 +41,15 @@ final class OwnMessages {
 
 	/** Returns by how much they exceed half of their room. */
 	long excessBytes() {
-		return this.bytes - this.budget.limit(History.MAX_BYTES) / 2;
+		return this.bytes - roomBytes() / 2;
+	}
+
+	private int roomBytes() {
+		return Math.max(this.budget.limit(History.MAX_BYTES), MIN_ROOM_BYTES);
 	}
 
 	boolean admit(Entry entry) {
-		this.isLosing |= this.bytes >= this.budget.limit(History.MAX_BYTES);
+		this.isLosing |= this.bytes >= roomBytes();
 		if (!this.isLosing) {
 			count(1, entry);
 		}

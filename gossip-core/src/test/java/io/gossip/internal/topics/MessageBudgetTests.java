@@ -80,6 +80,22 @@ class MessageBudgetTests {
 	}
 
 	@Test
+	void aPublisherHearsAllItsOwnMessagesAlthoughTheBudgetIsSpent() {
+		topics(0, 12);
+		topics(1, 12);
+		this.world.startAll();
+		this.world.run(Duration.ofSeconds(20));
+		fillWhileStuck(12);
+		Topic<byte[]> healthy = this.world.node(1).cluster().topic("healthy", Codec.bytes());
+		healthy.subscribe((message) -> this.heardBytes.addAndGet(message.payload().length));
+		// A whole window can be queued before the listener wakes up.
+		IntStream.range(0, 500).forEach((_) -> healthy.publishToAll(new byte[1000]));
+		hold(false);
+		this.world.run(SECOND);
+		assertThat(this.heardBytes).hasValue(500_000);
+	}
+
+	@Test
 	void aSlowListenerSlowsItsSendersDownAlthoughTheBudgetIsSpent() {
 		topics(0, 13);
 		topics(1, 13).forEach((topic) -> topic.subscribe((_) -> this.heardBytes.incrementAndGet()));
