@@ -190,6 +190,16 @@ public final class JdbcTable {
 		}
 	}
 
+	/** A lazy data source connects only when its connection is first used. */
+	private static Restored prepare(Connection connection) throws SQLException {
+		try {
+			return configure(connection);
+		}
+		catch (SQLException ex) {
+			throw new NoConnection(ex);
+		}
+	}
+
 	/** The database has given no connection, so that no statement has reached it. */
 	private static final class NoConnection extends SQLException {
 
@@ -221,7 +231,7 @@ public final class JdbcTable {
 	 * Makes each statement commit, and limits the time that it may take. Without a limit,
 	 * a read over a broken network could block for many minutes.
 	 */
-	private static Restored prepare(Connection connection) throws SQLException {
+	private static Restored configure(Connection connection) throws SQLException {
 		boolean wasCommitting = connection.getAutoCommit();
 		if (!wasCommitting) {
 			connection.setAutoCommit(true);

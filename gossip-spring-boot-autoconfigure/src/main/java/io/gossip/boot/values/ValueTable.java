@@ -32,6 +32,15 @@ final class ValueTable implements ValueStore {
 
 	private static final String UNCHANGED = " WHERE cluster_name = ? AND id = ? AND entry = ?";
 
+	/** Only the first schema of the search path counts, in which tables are created. */
+	private static final String HIDING_SCHEMA = """
+			SELECT s.nspname FROM pg_class c JOIN (
+				SELECT n.oid, n.nspname
+				FROM unnest(string_to_array(current_setting('search_path'), ',')) WITH ORDINALITY p(name, place)
+				JOIN pg_namespace n ON n.nspname = replace(btrim(p.name, ' "'), '$user', current_user)
+				ORDER BY place LIMIT 1) s ON c.relnamespace = s.oid
+			WHERE c.relname = 'gossip_values' AND NOT has_schema_privilege(s.oid, 'USAGE')""";
+
 	private final JdbcTable table;
 
 	private final String cluster;
@@ -131,7 +140,7 @@ final class ValueTable implements ValueStore {
 	 * which ends the restore before the application's tables have their keys.
 	 */
 	private static void requireUniqueIndex(Connection connection) throws SQLException {
-		if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+		if (!isPostgres(connection)) {
 			return;
 		}
 		try (PreparedStatement statement = JdbcTable.statement(connection,
@@ -175,7 +184,35 @@ final class ValueTable implements ValueStore {
 				}
 			}
 		}
+		catch (SQLException ex) {
+			if (JdbcTable.isMissing(ex)) {
+				requireSchemaUsage(connection);
+			}
+			throw ex;
+		}
 		return rows;
+	}
+
+	/**
+	 * PostgreSQL skips a schema that the user may not use, as after a restore without
+	 * grants, and then reports its table as missing.
+	 */
+	private static void requireSchemaUsage(Connection connection) throws SQLException {
+		if (!isPostgres(connection)) {
+			return;
+		}
+		try (PreparedStatement statement = JdbcTable.statement(connection, HIDING_SCHEMA);
+				ResultSet result = statement.executeQuery()) {
+			if (result.next()) {
+				throw new SQLException(
+						"permission denied for its schema, which needs GRANT USAGE ON SCHEMA " + result.getString(1),
+						"42501");
+			}
+		}
+	}
+
+	private static boolean isPostgres(Connection connection) throws SQLException {
+		return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
 	}
 
 	private static List<byte[]> entriesOf(Map<String, Row> rows) {

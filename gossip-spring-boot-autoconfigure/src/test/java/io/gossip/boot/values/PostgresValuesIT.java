@@ -5,21 +5,31 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+import javax.sql.DataSource;
 
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.revocation.PostgresServer;
+import io.gossip.spi.ValueStore;
 import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 @Tag("system")
 @ExtendWith(OutputCaptureExtension.class)
@@ -66,6 +76,55 @@ class PostgresValuesIT extends ValuesServerContract {
 	@Override
 	List<String> unlocks() {
 		return List.of("ALTER USER app LOGIN", "GRANT CONNECT ON DATABASE postgres TO PUBLIC");
+	}
+
+	/** Returns the table as the user {@code app} sees it. */
+	private ValueTable tableOfUser(String parameters, UnaryOperator<DataSource> wrapper) {
+		return new ValueTable(
+				wrapper.apply(new DriverManagerDataSource(url().replace("user=test", "user=app") + parameters)), "shop",
+				true);
+	}
+
+	@Test
+	void aConnectionThatIsDeniedIsNoRefusalEvenIfItOpensLazily() throws SQLException {
+		execute("CREATE USER app");
+		execute(connectionLock());
+		try {
+			assertThatIOException().isThrownBy(tableOfUser("", LazyConnectionDataSourceProxy::new)::read)
+				.isNotInstanceOf(ValueStore.Refusal.class)
+				.withMessageContaining("permission denied for database");
+		}
+		finally {
+			execute(unlocks().getLast());
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "app, ''", "orders, &currentSchema=orders", "orders, '&currentSchema=absent,orders,public'" })
+	void aTableInASchemaThatTheUserMayNotUseIsDeniedAndNotMissing(String schema, String parameters) throws Exception {
+		execute("CREATE USER app; CREATE SCHEMA " + schema);
+		try {
+			ValueTable table = tableOfUser(parameters, UnaryOperator.identity());
+			assertThat(table.read().entries()).as("before the migration").isEmpty();
+			execute("CREATE TABLE " + schema + ".gossip_values ()");
+			assertThatExceptionOfType(ValueStore.Refusal.class).isThrownBy(table::read)
+				.withMessageContaining("GRANT USAGE ON SCHEMA " + schema);
+		}
+		finally {
+			execute("DROP SCHEMA " + schema + " CASCADE");
+		}
+	}
+
+	@Test
+	void theTableOfAnotherServiceInALaterSchemaDoesNotCount() throws Exception {
+		execute("CREATE USER app; CREATE SCHEMA app AUTHORIZATION app; CREATE SCHEMA other");
+		try {
+			execute("CREATE TABLE other.gossip_values ()");
+			assertThat(tableOfUser("&currentSchema=app,other", UnaryOperator.identity()).read().entries()).isEmpty();
+		}
+		finally {
+			execute("DROP SCHEMA app, other CASCADE");
+		}
 	}
 
 	/** These are the steps of {@code pg_restore --clean}, with a save in between. */
