@@ -24,7 +24,9 @@ import java.util.function.Consumer;
  * <p>
  * With Spring Boot, a read, {@link #put} or {@link #remove} starts the node if necessary,
  * and blocks until its first attempt to join is over. The {@code Async} methods do not
- * start it, so their stages fail until it has joined.
+ * start it, so their stages fail until it has joined. If a deployed application first
+ * uses the values after its start, a read throws an {@link IllegalStateException} for as
+ * long as it can get them neither from their table nor from another instance.
  */
 public interface ClusterValues {
 

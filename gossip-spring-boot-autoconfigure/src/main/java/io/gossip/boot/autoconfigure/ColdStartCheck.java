@@ -2,6 +2,7 @@ package io.gossip.boot.autoconfigure;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.gossip.NodePhase;
@@ -37,6 +38,8 @@ final class ColdStartCheck implements SmartLifecycle {
 
 	private final Environment environment;
 
+	private final AtomicBoolean hasRetriedLate = new AtomicBoolean();
+
 	private volatile boolean hasStarted;
 
 	private volatile @Nullable MissingRequirementException failure;
@@ -68,15 +71,33 @@ final class ColdStartCheck implements SmartLifecycle {
 			check();
 		}
 		failIfOutdated();
-		this.starter.earlyReads.close();
+		this.starter.earlyReads.close(this.starter.expectsValues() ? null : this::beforeLateRead);
+	}
+
+	/**
+	 * Fails the read of a runner, a lazy bean or a request, of whose flags the start knew
+	 * nothing. Only the first of them waits for the table.
+	 */
+	private void beforeLateRead() {
+		if (this.start.unreadTable() == null || !isChecked() || !lacksFlags()) {
+			return;
+		}
+		if (!this.hasRetriedLate.getAndSet(true)) {
+			this.start.retryValueTable();
+		}
+		UnreadTable table = this.start.unreadTable();
+		if (table != null && lacksFlags()) {
+			throw describeLack(table);
+		}
 	}
 
 	private void failIfOutdated() {
 		if (isChecked() && this.starter.earlyReads.isOutdated()) {
-			throw fail("A bean has read a feature flag while the table gossip_values could not be read, and has got"
-					+ " the default. The flag's value has arrived since, so that bean could undo a kill switch.",
+			throw fail(new MissingRequirementException(
+					"A bean has read a feature flag while the table gossip_values could not be read, and has got"
+							+ " the default. The flag's value has arrived since, so that bean could undo a kill switch.",
 					"Start the instance again, and read flags when you need them instead of in a constructor."
-							+ OPT_OUT);
+							+ OPT_OUT));
 		}
 	}
 
@@ -117,16 +138,21 @@ final class ColdStartCheck implements SmartLifecycle {
 		this.start.retryValueTable();
 		table = this.start.unreadTable();
 		if (table != null && isDeniedForJobs(table)) {
-			throw fail("This instance has scheduled jobs, but may not read the table gossip_values: " + table.problem()
-					+ ". It would never run them, because it cannot tell which are paused.", GRANT);
+			throw fail(new MissingRequirementException(
+					"This instance has scheduled jobs, but may not read the table gossip_values: " + table.problem()
+							+ ". It would never run them, because it cannot tell which are paused.",
+					GRANT));
 		}
 		if (table != null && lacksFlags()) {
-			throw fail(
-					"This instance uses feature flags, but cannot read the table gossip_values: " + table.problem()
-							+ ". No other instance has sent their values, and the defaults could undo a kill switch.",
-					(table.isDenied() ? GRANT : "Check the database and the credentials, and start it again.")
-							+ OPT_OUT);
+			throw fail(describeLack(table));
 		}
+	}
+
+	private static MissingRequirementException describeLack(UnreadTable table) {
+		return new MissingRequirementException(
+				"This instance uses feature flags, but cannot read the table gossip_values: " + table.problem()
+						+ ". No other instance has sent their values, and the defaults could undo a kill switch.",
+				(table.isDenied() ? GRANT : "Check the database and the credentials.") + OPT_OUT);
 	}
 
 	private boolean isChecked() {
@@ -145,10 +171,9 @@ final class ColdStartCheck implements SmartLifecycle {
 		return table.isDenied() && StrayInstanceCheck.hasJobs(this.node);
 	}
 
-	private MissingRequirementException fail(String problem, String action) {
+	private MissingRequirementException fail(MissingRequirementException refusal) {
 		this.starter.endStart();
 		this.node.halt();
-		MissingRequirementException refusal = new MissingRequirementException(problem, action);
 		this.failure = refusal;
 		return refusal;
 	}

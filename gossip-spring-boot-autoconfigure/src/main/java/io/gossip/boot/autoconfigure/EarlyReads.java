@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the defaults that beans have got while they were created, because the table
@@ -24,13 +25,20 @@ final class EarlyReads {
 
 	private volatile boolean isClosed;
 
+	private volatile @Nullable Runnable guard;
+
 	EarlyReads(GossipNode node) {
 		this.node = node;
 		this.created = node.services().now();
 	}
 
 	<T> T read(Object subject, Predicate<String> keys, Supplier<T> read) {
-		boolean isBlind = !this.isClosed && this.node.services().start().unreadTable() != null && !hasValues();
+		Runnable pending = this.guard;
+		if (pending != null) {
+			pending.run();
+			this.guard = null;
+		}
+		boolean isBlind = !this.isClosed && this.node.services().start().unreadTable() != null;
 		T result = read.get();
 		if (isBlind) {
 			this.defaults.putIfAbsent(subject, new Read(keys, () -> !result.equals(read.get())));
@@ -40,11 +48,17 @@ final class EarlyReads {
 
 	/** Returns whether there is a value that this instance has not just put itself. */
 	boolean hasValues() {
+		return hasValues((_) -> true);
+	}
+
+	private boolean hasValues(Predicate<String> keys) {
 		return this.node.cluster()
 			.values()
 			.entries()
-			.values()
+			.entrySet()
 			.stream()
+			.filter((entry) -> keys.test(entry.getKey()))
+			.map(Map.Entry::getValue)
 			.anyMatch((value) -> value.time().isBefore(this.created)
 					|| !value.writer().equals(this.node.cluster().localMember().name()));
 	}
@@ -56,11 +70,17 @@ final class EarlyReads {
 
 	/** Returns whether a value has arrived for one of the defaults. */
 	boolean isOutdated() {
-		return this.defaults.values().stream().anyMatch((read) -> read.hasChanged.getAsBoolean()) && hasValues();
+		return this.defaults.values()
+			.stream()
+			.anyMatch((read) -> read.hasChanged.getAsBoolean() && hasValues(read.keys));
 	}
 
-	/** Ends the start. */
-	void close() {
+	/**
+	 * Ends the start.
+	 * @param laterGuard runs before each later read, until it has once not thrown
+	 */
+	void close(@Nullable Runnable laterGuard) {
+		this.guard = laterGuard;
 		this.isClosed = true;
 		this.defaults.clear();
 	}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import io.gossip.Address;
 import io.gossip.ClusterValues;
@@ -55,6 +56,8 @@ class SlowTableTests {
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
+	private Runnable afterReading;
+
 	@BeforeEach
 	void saveTheSwitch() {
 		this.world.world().invariants().clear();
@@ -94,6 +97,7 @@ class SlowTableTests {
 		ConfigurableApplicationContext context = TestNode.application(application)
 			.web(WebApplicationType.NONE)
 			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
+			.initializers((starting) -> starting.getBeanFactory().registerSingleton("test", this))
 			.run(arguments);
 		this.contexts.add(context);
 		return context.getBean(application);
@@ -145,6 +149,44 @@ class SlowTableTests {
 			.withMessageContaining("has got the default");
 	}
 
+	@Test
+	void theValueOfAnotherServiceDoesNotExcuseADefaultThatAConstructorHasGot() {
+		GossipNode gateway = this.world.addNode()
+			.install(GossipConfig.builder()
+				.set(Settings.SERVICE, "gateway")
+				.set(Settings.VALUES_STORE, ValueStorage.MEMORY)
+				.build(), null, ValueSites.NONE);
+		gateway.start();
+		this.world.run(Duration.ofSeconds(2));
+		gateway.cluster().values().put("gateway.version", "7");
+		SeedProvider seeds = () -> List.of(gateway.cluster().localMember().address().toString());
+		this.afterReading = () -> {
+			wakeUpAfter(0);
+			this.world.run(Duration.ofSeconds(5));
+		};
+		assertThatException().isThrownBy(() -> start(ReadingBeforeASlowBean.class, seeds, DEPLOYED))
+			.havingRootCause()
+			.withMessageContaining("has got the default");
+	}
+
+	@Test
+	void aRunnerThatIsTheFirstToReadAFlagNeverGetsItsDefault() {
+		wakeUpAfter(22);
+		assertThat(start(FirstUsingInARunner.class, null, DEPLOYED).seen).isEqualTo("off");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { AskingTheCluster.class, CreatedLazily.class })
+	void aRequestThatIsTheFirstToReadAFlagFailsUntilTheTableIsRead(Class<? extends Supplier<String>> application) {
+		Supplier<String> request = start(application, null, DEPLOYED, "--spring.main.lazy-initialization=true");
+		assertThatIllegalStateException().isThrownBy(request::get)
+			.withMessageContainingAll("gossip_values", "not found", "gossip.values.start-with-defaults=true");
+		assertThatIllegalStateException().isThrownBy(request::get);
+		wakeUpAfter(0);
+		this.world.run(Duration.ofSeconds(5));
+		assertThat(request.get()).isEqualTo("off");
+	}
+
 	@ParameterizedTest
 	@ValueSource(classes = { PuttingADefault.class, PuttingAsynchronously.class, CatchingTheRefusal.class })
 	void aPutIfAbsentThatCouldNotReadTheTableIsRefusedAndOverwritesNothing(Class<?> application) {
@@ -166,6 +208,7 @@ class SlowTableTests {
 			strings = { "--spring.main.cloud-platform=none", DEPLOYED + " --gossip.values.start-with-defaults=true" })
 	void aLaptopAndATeamThatPrefersDefaultsStartWithThem(String arguments) {
 		assertThat(start(Reading.class, null, arguments.split(" ")).seen).isEqualTo("on");
+		assertThat(start(AskingTheCluster.class, null, arguments.split(" ")).get()).isEqualTo("on");
 	}
 
 	@Test
@@ -194,17 +237,51 @@ class SlowTableTests {
 		SeedProvider seeds = () -> List.of(listed.get().toString());
 		assertThat(start(Reading.class, seeds, DEPLOYED).seen).isEqualTo(hasValues ? "off" : "on");
 		assertThat(start(Runner.class, seeds, DEPLOYED).seen).hasSize(hasValues ? 1 : 0);
+		Supplier<String> request = start(AskingTheCluster.class, seeds, DEPLOYED);
+		this.world.run(Duration.ofMillis(100));
+		assertThat(request.get()).isEqualTo(hasValues ? "off" : "on");
 	}
 
 	static class WithoutFlags {
 
 	}
 
-	record FirstUsingInARunner(GossipCluster cluster) implements CommandLineRunner {
+	static class FirstUsingInARunner implements CommandLineRunner {
+
+		private final AskingTheCluster flag;
+
+		private String seen;
+
+		FirstUsingInARunner(GossipCluster cluster) {
+			this.flag = new AskingTheCluster(cluster);
+		}
 
 		@Override
 		public void run(String... arguments) {
-			this.cluster.values().get("charging");
+			this.seen = this.flag.get();
+		}
+
+	}
+
+	record AskingTheCluster(GossipCluster cluster) implements Supplier<String> {
+		@Override
+		public String get() {
+			return this.cluster.values().get("charging").orElse("on");
+		}
+	}
+
+	record CreatedLazily(ClusterValues values) implements Supplier<String> {
+		@Override
+		public String get() {
+			return this.values.get("charging").orElse("on");
+		}
+	}
+
+	static class ReadingBeforeASlowBean {
+
+		ReadingBeforeASlowBean(ClusterValues values, SlowTableTests test) {
+			values.get("charging");
+			test.afterReading.run();
 		}
 
 	}
