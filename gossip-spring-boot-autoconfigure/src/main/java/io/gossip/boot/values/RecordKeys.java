@@ -74,11 +74,14 @@ final class RecordKeys {
 		}
 	}
 
-	/** Only a map of single values takes the whole rest of a key as its own. */
+	/**
+	 * Spring takes the whole rest of a key as that of a map only if its values are enums
+	 * or of the package {@code java.lang}.
+	 */
 	private static String elementOf(Object name, @Nullable Object entry) {
 		String text = Formats.settingValue(name);
-		boolean isSingle = entry == null
-				|| (isPlain(entry.getClass()) && !(entry instanceof Map || entry instanceof Collection));
+		boolean isSingle = entry == null || entry instanceof Enum
+				|| entry.getClass().getName().startsWith("java.lang.");
 		return (text.contains(".") && !isSingle) ? "[" + text + "]" : "." + text;
 	}
 

@@ -1,11 +1,13 @@
 package io.gossip.boot.endpoint;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -297,6 +300,20 @@ class BoundValueChangesTests {
 		assertThat(settings.get().tenants().get("acme.com").count()).isEqualTo(9);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "timeouts", "prices", "sizes", "counts", "tiers" })
+	void theListedKeyOfAnEntryWithADotCanBePostedWhateverTheTypeOfTheMap(String map) {
+		String[] values = map.equals("tiers") ? new String[] { "SILVER", "GOLD_PLUS" } : new String[] { "1", "2" };
+		Service service = new Service("--hosts." + map + "[acme.com]=" + values[0]);
+		Supplier<Hosts> hosts = service.bind("hosts", Hosts.class);
+		Hosts before = hosts.get();
+		Set<String> listed = service.settings().keySet();
+		String key = listed.stream().filter((each) -> each.contains("acme.com")).findFirst().orElseThrow();
+		assertThat(service.set(key, values[1])).isEqualTo("204");
+		assertThat(hosts.get()).isNotEqualTo(before);
+		assertThat(service.settings()).containsOnlyKeys(listed);
+	}
+
 	/** Applies each accepted change to a plain map of all settings as well. */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
@@ -424,6 +441,10 @@ class BoundValueChangesTests {
 			Assert.isTrue(limit > 0, "the limit must be positive");
 		}
 
+	}
+
+	record Hosts(Map<String, Duration> timeouts, Map<String, BigDecimal> prices, Map<String, DataSize> sizes,
+			Map<String, Integer> counts, Map<String, Tier> tiers) {
 	}
 
 	record Step(int count, List<String> tags) {
