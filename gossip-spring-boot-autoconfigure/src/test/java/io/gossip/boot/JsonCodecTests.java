@@ -36,6 +36,7 @@ import org.springframework.util.Assert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 class JsonCodecTests {
 
@@ -79,6 +80,18 @@ class JsonCodecTests {
 		assertThat(roundTrip(BidEvent.class, new Closed())).isEqualTo("{\"@type\":\"Closed\"}");
 		assertThat(roundTrip(BidEvent.class, Notice.SOLD)).isEqualTo("[\"Notice\",\"SOLD\"]");
 		assertThat(roundTrip(Shape.class, new Circle("c"))).contains("Circle");
+	}
+
+	@Test
+	void theCodecOfOneSubtypeReadsItsOwnMessagesButNotThoseOfItsSiblings() {
+		Codec<BidEvent> family = JsonCodec.of(BidEvent.class);
+		Codec<Placed> subtype = JsonCodec.of(Placed.class);
+		Placed placed = new Placed(5, new Automatic());
+		assertThat(subtype.decode(family.encode(placed))).isEqualTo(placed);
+		assertThatRuntimeException().isThrownBy(() -> subtype.decode(family.encode(new Closed())))
+			.withMessageContainingAll("Closed", "Placed");
+		assertThatRuntimeException().isThrownBy(() -> JsonCodec.of(Closed.class).decode(family.encode(placed)));
+		assertThat(decode("{\"@type\":\"price\",\"item\":\"tea\"}").item()).as("of no family").isEqualTo("tea");
 	}
 
 	@Test
