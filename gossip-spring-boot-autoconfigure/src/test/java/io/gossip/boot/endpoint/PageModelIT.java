@@ -148,6 +148,49 @@ class PageModelIT {
 				""".formatted(joins))).isEqualTo(facts);
 	}
 
+	@Test
+	void twoMembersThatWentSilentTogetherAreRedOnlyUntilBothAreReplaced() {
+		String script = """
+				allAlive();
+				const lost = [0, 4].map((i) => Object.assign(answer.members[i], { state: 'FAILED', since: ago(0.5) }));
+				Object.assign(answer.status, { silentTogether: lost.map(({ name }) => name), suspicionsPerMinute: 2 });
+				answer.events = lost.slice(0, %d).map(({ metadata }, i) => {
+					answer.members.push({ ...answer.members[1], id: `new-${i}`, name: `new-${i}`, metadata });
+					return { kind: 'Joined', id: `new-${i}`, member: `new-${i}`, time: ago(0.1) };
+				});
+				const cluster = read(answer);
+				return [cluster.facts[0].symbol, figures(cluster)[0].isBad, figures(cluster)[3].isBad].join(' ');
+				""";
+		assertThat(evaluate(script.formatted(1))).isEqualTo("zone true true");
+		assertThat(evaluate(script.formatted(2))).isEqualTo("alive false false");
+	}
+
+	@Test
+	void aFailureStaysReplacedWhenItsReplacementRestarts() {
+		assertThat(evaluate("""
+				allAlive();
+				const { metadata } = Object.assign(answer.members[0], { state: 'FAILED', since: ago(5) });
+				answer.members.push({ ...answer.members[1], id: 'second', name: 'new', metadata });
+				answer.events = [{ kind: 'Joined', id: 'second', member: 'new', time: ago(1) },
+					{ kind: 'Joined', id: 'first', member: 'new', time: ago(4) }];
+				return read(answer).facts[0].title;
+				""")).isEqualTo("All 12 members are healthy");
+	}
+
+	/** The failed member was suspected from six minutes ago until five. */
+	@ParameterizedTest
+	@CsvSource({ "orders, 5.5, alive", "orders, 6.1, failed", "quotes, 5.5, failed" })
+	void aNodeThatHasFoundAMemberOfItsServiceSuspectedIsItsReplacement(String service, double minutes, String symbol) {
+		assertThat(evaluate("""
+				allAlive();
+				const { id, name: member } = Object.assign(answer.members[4], { state: 'FAILED', since: ago(5) });
+				answer.members.find((each) => each.id === answer.node.id).metadata['gossip.service'] = '%s';
+				answer.events = [{ kind: 'Failed', id, member, time: ago(5), suspectedMillis: 60_000 },
+					{ kind: 'Joined', change: 'found', id, member, time: ago(%s) }];
+				return read(answer).facts[0].symbol;
+				""".formatted(service, minutes))).isEqualTo(symbol);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "9, All 12 members healthy since this node started", "11, All 12 members are healthy" })
 	void aNewNodeClaimsHealthOnlySinceItsStart(int minutes, String title) {

@@ -12,22 +12,25 @@ export const RECENT_MILLIS = 600_000;
 /**
  * Returns the ids of the failed members that are old or have been replaced. Each new instance replaces one, the oldest
  * of its service.
- * @param {{ members: Member[], events: Event[] }} answer of the endpoint, with the newest event first
+ * @param {{ node: { name: string }, members: Member[], events: Event[] }} answer of the endpoint, with the newest event first
  * @param {Member[]} failed
  * @param {number} now
  */
-export function pastFailures({ members, events }, failed, now) {
+export function pastFailures({ node, members, events }, failed, now) {
 	const failedAt = (/** @type {Member} */ { since }) => (since ? Date.parse(since) : now);
-	const services = new Map(members.map(({ id, metadata }) => [id, metadata['gossip.service']]));
+	// By name, because the view hides a process once it has been restarted.
+	const services = new Map(members.map(({ name, metadata }) => [name, metadata['gossip.service']]));
 	// A replacement can join while a silent member is still only suspected.
 	const suspectedMillis = (/** @type {Member} */ member) =>
 		events.find(({ kind, id }) => kind === 'Failed' && id === member.id)?.suspectedMillis ?? 0;
 	const oldestFirst = [...failed].sort((a, b) => failedAt(a) - failedAt(b));
 	const past = new Set();
-	for (const { id = '', time } of arrivals(events)) {
-		const replaced = services.has(id) && oldestFirst.find((member) => {
+	// This node has no event for its own join, which is when it found the older members.
+	const found = events.findLast(({ change, id }) => change === 'found' && failed.some((member) => member.id === id));
+	for (const { member: name = '', time } of [...found ? [{ ...found, member: node.name }] : [], ...arrivals(events)]) {
+		const replaced = services.has(name) && oldestFirst.find((member) => {
 			const millisAfter = Date.parse(time) - failedAt(member);
-			return !past.has(member.id) && member.id !== id && services.get(member.id) === services.get(id)
+			return !past.has(member.id) && member.name !== name && services.get(member.name) === services.get(name)
 				&& millisAfter >= -suspectedMillis(member) && millisAfter <= RECENT_MILLIS;
 		});
 		if (replaced) {

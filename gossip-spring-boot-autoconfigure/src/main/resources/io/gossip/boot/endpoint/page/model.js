@@ -177,7 +177,7 @@ function* facts(cluster) {
 			text: `None of its ${count(zone.members.length, 'member')} answers. They have not failed yet: perhaps only `
 				+ 'the network between the zones is broken.' };
 	}
-	const silent = members.filter(({ name, isCut }) => !isCut && cluster.status.silentTogether.includes(name));
+	const silent = members.filter(({ name, isCut, isPast }) => !isCut && !isPast && cluster.status.silentTogether.includes(name));
 	if (silent.length && !cluster.status.isolated) {
 		yield { symbol: 'zone', title: who(silent, 'went silent', 'went silent together'),
 			text: `The network may be partitioned: ${list(silent.map(({ name }) => name))} may still be running.` };
@@ -314,7 +314,7 @@ export function figures({ node, status, members, zones, spread }) {
 		{ value: spread ? duration(spread.medianMillis) : '–', of: spread && `99 %: ${duration(spread.p99Millis)}`,
 			text: 'for updates to arrive' },
 		{ value: digits(suspicionsPerMinute), text: `suspicion${suspicionsPerMinute === 1 ? '' : 's'} a minute`,
-			isBad: suspicionsPerMinute > 0 },
+			isBad: suspicionsPerMinute > members.filter(({ isPast, sinceMillis }) => isPast && sinceMillis < 60_000).length },
 		isStarting(node, members) ? { value: 'starting', text: 'this node', isBad: false } : ownFigure(node, status)
 	];
 }
