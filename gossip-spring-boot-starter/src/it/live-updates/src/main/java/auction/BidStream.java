@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import io.gossip.MessagesMissed;
 import io.gossip.TopicMessage;
 
-import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.GetMapping;
