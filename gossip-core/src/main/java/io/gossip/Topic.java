@@ -39,10 +39,10 @@ public interface Topic<T> {
 	 *
 	 * <p>
 	 * The method waits for no other member, unless its thread publishes in a tight loop
-	 * of more than 2 MB a second, where each message counts 100 bytes extra. Such a call
-	 * waits for a subscriber that is more than about 2 MB behind, but for at most a
-	 * second, after which that subscriber may lose messages. {@link #publishAsync} never
-	 * blocks.
+	 * that is 128 KB ahead of 2 MB a second, where each message counts 100 bytes extra.
+	 * Such a call waits for a subscriber that is more than about 2 MB behind, but for at
+	 * most a second, after which that subscriber may lose messages. {@link #publishAsync}
+	 * never blocks.
 	 *
 	 * <p>
 	 * With up to 64 other members, each of them gets the message over TCP. In a larger
