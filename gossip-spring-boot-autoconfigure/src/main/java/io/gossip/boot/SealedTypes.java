@@ -7,15 +7,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
-import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.ValueDeserializer;
@@ -24,7 +21,6 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.AbstractDeserializer;
-import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.introspect.Annotated;
@@ -93,7 +89,7 @@ final class SealedTypes {
 		};
 		JsonMapper.Builder builder = mapper.rebuild();
 		return builder.annotationIntrospector(AnnotationIntrospector.pair(builder.annotationIntrospector(), names))
-			.addHandler(new SiblingCheck())
+			.addHandler(new SiblingCheck(payload))
 			.build();
 	}
 
@@ -205,29 +201,6 @@ final class SealedTypes {
 						+ " with @JsonTypeInfo(use = NAME), and each subtype with @JsonTypeName");
 			}
 		}
-	}
-
-	/**
-	 * A codec for one subtype would ignore the name of another as an unknown property,
-	 * and make up a payload of nulls and zeros.
-	 */
-	private static final class SiblingCheck extends DeserializationProblemHandler {
-
-		@Override
-		public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
-				ValueDeserializer<?> deserializer, Object beanOrClass, String property) {
-			Class<?> type = (beanOrClass instanceof Class<?> each) ? each : beanOrClass.getClass();
-			if (property.equals(JsonTypeInfo.Id.SIMPLE_NAME.getDefaultPropertyName())
-					&& !type.getSimpleName().equals(parser.getValueAsString())
-					&& Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
-						.anyMatch(Class::isSealed)) {
-				return context.reportInputMismatch(type,
-						"Cannot read a %s as a %s. Declare the topic with their sealed type instead",
-						parser.getValueAsString(), type.getSimpleName());
-			}
-			return false;
-		}
-
 	}
 
 }

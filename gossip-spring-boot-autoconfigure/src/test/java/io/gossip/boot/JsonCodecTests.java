@@ -95,6 +95,13 @@ class JsonCodecTests {
 	}
 
 	@Test
+	void aTypePropertyThatNamesNoSiblingIsStillIgnored() {
+		assertThat(roundTrip(Visible.class, new Visible.One(1))).contains("\"@type\":\"first\"");
+		byte[] bytes = JsonCodec.of(Renamed.class).encode(new Renamed.One(1));
+		assertThat(JsonCodec.of(Renamed.One.class).decode(bytes)).isEqualTo(new Renamed.One(1));
+	}
+
+	@Test
 	void aSealedComponentTravelsWhereverItIsNested() {
 		Placed placed = new Placed(5, new Manual("kim"));
 		Log log = new Log(List.of(placed, new Closed()), Map.of("a", Notice.UNSOLD), Optional.of(new Automatic()),
@@ -281,6 +288,26 @@ class JsonCodecTests {
 		int id();
 
 		record One(int id) implements Aliased {
+		}
+
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, visible = true)
+	sealed interface Visible {
+
+		@JsonTypeName("first")
+		record One(int id) implements Visible {
+		}
+
+	}
+
+	sealed interface Renamed {
+
+		@JsonTypeName("first")
+		record One(int id) implements Renamed {
+		}
+
+		record Two() implements Renamed {
 		}
 
 	}

@@ -114,7 +114,7 @@ enum AutoConfigurationRule {
 				only("org.apache.curator..", root, "revocation.zookeeper"),
 				only("org.apache.zookeeper..", root, "revocation.zookeeper"),
 				noClasses().that()
-					.haveNameNotMatching(".*\\.(JsonCodec|SealedTypes(\\$\\d)?)")
+					.haveNameNotMatching(".*\\.(JsonCodec|SiblingCheck|SealedTypes(\\$\\d)?)")
 					.should()
 					.dependOnClassesThat()
 					.resideInAPackage("tools.jackson..")))
