@@ -153,7 +153,8 @@ class PageModelIT {
 		String script = """
 				allAlive();
 				const lost = [0, 4].map((i) => Object.assign(answer.members[i], { state: 'FAILED', since: ago(0.5) }));
-				Object.assign(answer.status, { silentTogether: lost.map(({ name }) => name), suspicionsPerMinute: 2 });
+				Object.assign(answer.status, { silentTogether: lost.map(({ name }) => name), suspicionsPerMinute: 2,
+					warnings: ['They went silent together, which may be a network partition.'] });
 				answer.events = lost.slice(0, %d).map(({ metadata }, i) => {
 					answer.members.push({ ...answer.members[1], id: `new-${i}`, name: `new-${i}`, metadata });
 					return { kind: 'Joined', id: `new-${i}`, member: `new-${i}`, time: ago(0.1) };
@@ -162,7 +163,7 @@ class PageModelIT {
 				return [cluster.facts[0].symbol, figures(cluster)[0].isBad, figures(cluster)[3].isBad].join(' ');
 				""";
 		assertThat(evaluate(script.formatted(1))).isEqualTo("zone true true");
-		assertThat(evaluate(script.formatted(2))).isEqualTo("alive false false");
+		assertThat(evaluate(script.formatted(2))).isEqualTo("trouble false false");
 	}
 
 	@Test
