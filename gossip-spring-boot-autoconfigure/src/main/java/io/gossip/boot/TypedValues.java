@@ -41,9 +41,10 @@ public interface TypedValues {
 	 * @param type a record
 	 * @return a thread-safe supplier of the latest valid settings. Its first call starts
 	 * the node if necessary, and waits for the first attempt to join and for the table.
-	 * After that, it neither waits nor throws. Only for a record that is bound after the
-	 * start, it throws an {@link IllegalStateException} for as long as a deployed
-	 * instance can get the values neither from their table nor from another instance.
+	 * After that, it neither waits nor throws, with one exception: if the application has
+	 * not used any values during its start, it throws an {@link IllegalStateException}
+	 * for as long as a deployed instance can get the values neither from their table nor
+	 * from another instance.
 	 * @throws IllegalArgumentException if the prefix is invalid, or the type is not a
 	 * record
 	 * @throws BindException if the application's own properties are invalid even without

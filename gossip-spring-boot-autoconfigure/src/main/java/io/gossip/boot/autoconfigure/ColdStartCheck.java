@@ -79,15 +79,16 @@ final class ColdStartCheck implements SmartLifecycle {
 	 * nothing. Only the first of them waits for the table.
 	 */
 	private void beforeLateRead() {
-		if (this.start.unreadTable() == null || !isChecked() || !lacksFlags()) {
-			return;
-		}
-		if (!this.hasRetriedLate.getAndSet(true)) {
+		if (this.start.unreadTable() != null && isChecked() && lacksFlags() && !this.hasRetriedLate.getAndSet(true)) {
 			this.start.retryValueTable();
 		}
 		UnreadTable table = this.start.unreadTable();
-		if (table != null && lacksFlags()) {
+		if (table != null && isChecked() && lacksFlags()) {
 			throw describeLack(table);
+		}
+		if (table == null && this.hasRetriedLate.get()) {
+			// The bound records get the values a moment after the node.
+			this.start.awaitValueTable();
 		}
 	}
 

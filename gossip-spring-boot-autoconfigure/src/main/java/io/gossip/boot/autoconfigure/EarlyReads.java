@@ -1,12 +1,14 @@
 package io.gossip.boot.autoconfigure;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.gossip.ClusterValue;
 import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
@@ -38,20 +40,22 @@ final class EarlyReads {
 			pending.run();
 			this.guard = null;
 		}
-		boolean isBlind = !this.isClosed && this.node.services().start().unreadTable() != null;
-		T result = read.get();
-		if (isBlind) {
-			this.defaults.putIfAbsent(subject, new Read(keys, () -> !result.equals(read.get())));
+		if (this.isClosed || this.node.services().start().unreadTable() == null) {
+			return read.get();
 		}
+		List<ClusterValue> before = foreignValues(keys);
+		T result = read.get();
+		this.defaults.putIfAbsent(subject,
+				new Read(keys, () -> !result.equals(read.get()) && !before.containsAll(foreignValues(keys))));
 		return result;
 	}
 
 	/** Returns whether there is a value that this instance has not just put itself. */
 	boolean hasValues() {
-		return hasValues((_) -> true);
+		return !foreignValues((_) -> true).isEmpty();
 	}
 
-	private boolean hasValues(Predicate<String> keys) {
+	private List<ClusterValue> foreignValues(Predicate<String> keys) {
 		return this.node.cluster()
 			.values()
 			.entries()
@@ -59,8 +63,9 @@ final class EarlyReads {
 			.stream()
 			.filter((entry) -> keys.test(entry.getKey()))
 			.map(Map.Entry::getValue)
-			.anyMatch((value) -> value.time().isBefore(this.created)
-					|| !value.writer().equals(this.node.cluster().localMember().name()));
+			.filter((value) -> value.time().isBefore(this.created)
+					|| !value.writer().equals(this.node.cluster().localMember().name()))
+			.toList();
 	}
 
 	/** Returns whether a key was read without the table, by itself or among others. */
@@ -70,9 +75,7 @@ final class EarlyReads {
 
 	/** Returns whether a value has arrived for one of the defaults. */
 	boolean isOutdated() {
-		return this.defaults.values()
-			.stream()
-			.anyMatch((read) -> read.hasChanged.getAsBoolean() && hasValues(read.keys));
+		return this.defaults.values().stream().anyMatch((read) -> read.isOutdated.getAsBoolean());
 	}
 
 	/**
@@ -85,7 +88,7 @@ final class EarlyReads {
 		this.defaults.clear();
 	}
 
-	private record Read(Predicate<String> keys, BooleanSupplier hasChanged) {
+	private record Read(Predicate<String> keys, BooleanSupplier isOutdated) {
 	}
 
 }

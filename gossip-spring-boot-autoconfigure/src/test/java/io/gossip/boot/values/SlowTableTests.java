@@ -13,6 +13,7 @@ import io.gossip.Address;
 import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.NodePhase;
+import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.MissingRequirementException;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -24,6 +25,7 @@ import io.gossip.internal.state.ValueSites;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.spi.NodeStart;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
@@ -149,8 +153,7 @@ class SlowTableTests {
 			.withMessageContaining("has got the default");
 	}
 
-	@Test
-	void theValueOfAnotherServiceDoesNotExcuseADefaultThatAConstructorHasGot() {
+	private SeedProvider anotherServiceWithAValue() {
 		GossipNode gateway = this.world.addNode()
 			.install(GossipConfig.builder()
 				.set(Settings.SERVICE, "gateway")
@@ -159,7 +162,19 @@ class SlowTableTests {
 		gateway.start();
 		this.world.run(Duration.ofSeconds(2));
 		gateway.cluster().values().put("gateway.version", "7");
-		SeedProvider seeds = () -> List.of(gateway.cluster().localMember().address().toString());
+		return () -> List.of(gateway.cluster().localMember().address().toString());
+	}
+
+	@Test
+	void anOwnPutDoesNotOutdateWhatAConstructorHasReadFromAnotherService() {
+		start(ListingAndPutting.class, anotherServiceWithAValue(), DEPLOYED);
+		assertThat(this.contexts.getFirst().getBean(ClusterValues.class).all()).containsOnlyKeys("gateway.version",
+				"count");
+	}
+
+	@Test
+	void theValueOfAnotherServiceDoesNotExcuseADefaultThatAConstructorHasGot() {
+		SeedProvider seeds = anotherServiceWithAValue();
 		this.afterReading = () -> {
 			wakeUpAfter(0);
 			this.world.run(Duration.ofSeconds(5));
@@ -185,6 +200,23 @@ class SlowTableTests {
 		wakeUpAfter(0);
 		this.world.run(Duration.ofSeconds(5));
 		assertThat(request.get()).isEqualTo("off");
+	}
+
+	@Test
+	void aRecordThatIsBoundLateFailsUntilTheTableIsRead() {
+		this.database.setURL(this.url);
+		GossipNode writer = node(null);
+		writer.start();
+		this.world.run(Duration.ofSeconds(1));
+		assertThat(writer.services().changeValue("billing.charging", "off", null).unsaved()).isNull();
+		writer.halt();
+		this.database.setURL("jdbc:h2:mem:down;IFEXISTS=TRUE");
+		Supplier<Billing> billing = start(BindingLate.class, null, DEPLOYED).bind();
+		assertThatIllegalStateException().isThrownBy(billing::get);
+		wakeUpAfter(0);
+		NodeStart start = TestNode.node(this.contexts.getFirst()).services().start();
+		this.world.runUntil((_) -> start.unreadTable() == null, Duration.ofSeconds(10));
+		assertThat(billing.get().charging()).isEqualTo("off");
 	}
 
 	@ParameterizedTest
@@ -275,6 +307,32 @@ class SlowTableTests {
 		public String get() {
 			return this.values.get("charging").orElse("on");
 		}
+	}
+
+	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
+	static class BindingLate {
+
+		private final TypedValues records;
+
+		BindingLate(TypedValues records) {
+			this.records = records;
+		}
+
+		Supplier<Billing> bind() {
+			return this.records.bind("billing", Billing.class);
+		}
+
+	}
+
+	record Billing(@DefaultValue("on") String charging) {
+	}
+
+	static class ListingAndPutting {
+
+		ListingAndPutting(ClusterValues values) {
+			values.put("count", Integer.toString(values.all().size()));
+		}
+
 	}
 
 	static class ReadingBeforeASlowBean {
