@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.hazelcast.cluster.Member;
@@ -21,7 +22,11 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
 import io.gossip.Codec;
+import io.gossip.GossipCluster;
 import io.gossip.Topic;
+import io.gossip.TopicMessage;
+import io.gossip.boot.JsonCodec;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
@@ -29,6 +34,12 @@ import io.gossip.testing.ChildProcess;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 
 import static org.awaitility.Awaitility.await;
 
@@ -70,8 +81,8 @@ class MessagingBenchmark {
 	void compare() {
 		System.out.println("| | blocking, per second | asynchronous, per second | lost | a lone message | a"
 				+ " first message to 16 | blocking, with 10, 1,000, 10,000 and 50,000 bytes, and"
-				+ " asynchronous with 1,000 |");
-		System.out.println("|---|---|---|---|---|---|---|");
+				+ " asynchronous with 1,000 | JSON of 1,000 bytes |");
+		System.out.println("|---|---|---|---|---|---|---|---|");
 		BenchmarkJvm.ofThisLibrary(MessagingBenchmark.class).forEach(System.out::println);
 		BenchmarkJvm.rows(ChildProcess.classPath(), MessagingBenchmark.class, "Hazelcast").forEach(System.out::println);
 	}
@@ -84,7 +95,45 @@ class MessagingBenchmark {
 		String first = benchmark.firstMessage(isPeer ? benchmark.hazelcast(MEMBERS) : benchmark.gossip(MEMBERS));
 		String sizes = benchmark
 			.ratesBySize(isPeer ? benchmark.hazelcast(SUBSCRIBERS + 1) : benchmark.gossip(SUBSCRIBERS + 1));
-		System.out.println("| " + args[0] + " | " + rates + " | " + first + " | " + sizes + " |");
+		String json = benchmark.rateOfJson(isPeer ? benchmark.hazelcastWithJson() : benchmark.applications());
+		System.out.println("| " + String.join(" | ", args[0], rates, first, sizes, json) + " |");
+	}
+
+	/** Each is a Spring context with a topic bean and an {@code @EventListener}. */
+	private Members applications() {
+		List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+		String seed = "optional:127.0.0.1:1";
+		for (int i = 0; i <= SUBSCRIBERS; i++) {
+			AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+			TestPropertyValues
+				.of("gossip.transport.bind-address=127.0.0.1", "gossip.transport.port=0", "gossip.seeds=" + seed,
+						"gossip.security.key=" + TestKeys.KEY, "gossip.values.store=memory")
+				.applyTo(context);
+			context.registerBean(MessagingBenchmark.class, () -> this);
+			context.register(Shop.class);
+			context.refresh();
+			contexts.add(context);
+			seed = context.getBean(GossipCluster.class).localMember().address().toString();
+		}
+		await().until(() -> contexts.stream()
+			.allMatch((context) -> context.getBean(GossipCluster.class).view().size() == contexts.size()));
+		Topic<Order> topic = contexts.getFirst().getBean(GossipCluster.class).topic("orders", Order.CODEC);
+		return new Members(List.of((message) -> topic.publish(Order.of(message))),
+				(message) -> topic.publishAsync(Order.of(message)),
+				() -> contexts.forEach(AnnotationConfigApplicationContext::close));
+	}
+
+	private Members hazelcastWithJson() {
+		Members members = hazelcast(SUBSCRIBERS + 1, (json) -> hear(Order.CODEC.decode(json).isLast));
+		Consumer<byte[]> publisher = members.publishers.getFirst();
+		return new Members(List.of((message) -> publisher.accept(Order.CODEC.encode(Order.of(message)))),
+				members.asynchronous, members.close);
+	}
+
+	private String rateOfJson(Members members) throws InterruptedException {
+		String rate = rate(members.publishers.getFirst(), 1000);
+		members.close.run();
+		return rate;
 	}
 
 	private Members gossip(int size) {
@@ -110,6 +159,10 @@ class MessagingBenchmark {
 	}
 
 	private Members hazelcast(int size) {
+		return hazelcast(size, this::hear);
+	}
+
+	private Members hazelcast(int size, Consumer<byte[]> listener) {
 		List<HazelcastInstance> members = Stream.generate(() -> Hazelcast.newHazelcastInstance(onLoopback()))
 			.limit(size)
 			.toList();
@@ -120,7 +173,7 @@ class MessagingBenchmark {
 			Member self = members.get(i).getCluster().getLocalMember();
 			topics.get(i).addMessageListener((message) -> {
 				if (!self.equals(message.getPublishingMember())) {
-					hear(message.getMessageObject());
+					listener.accept(message.getMessageObject());
 				}
 			});
 		}
@@ -143,8 +196,12 @@ class MessagingBenchmark {
 	}
 
 	private void hear(byte[] message) {
+		hear(message[0] != 0);
+	}
+
+	private void hear(boolean isLast) {
 		this.heard.incrementAndGet();
-		if (message[0] != 0) {
+		if (isLast) {
 			this.ends.release();
 		}
 	}
@@ -237,6 +294,39 @@ class MessagingBenchmark {
 
 	private record Members(List<Consumer<byte[]>> publishers, Function<byte[], CompletionStage<?>> asynchronous,
 			Runnable close) {
+	}
+
+	/** About 1,000 bytes of JSON. */
+	record Order(boolean isLast, List<Item> items) {
+
+		private static final Codec<Order> CODEC = JsonCodec.of(Order.class);
+
+		private static final List<Item> ITEMS = IntStream.range(0, 20)
+			.mapToObj((i) -> new Item("article-" + (1000 + i), i, 1999 + i))
+			.toList();
+
+		static Order of(byte[] message) {
+			return new Order(message[0] != 0, ITEMS);
+		}
+
+	}
+
+	record Item(String name, int count, int cents) {
+	}
+
+	@ImportAutoConfiguration(GossipAutoConfiguration.class)
+	record Shop(MessagingBenchmark benchmark) {
+
+		@Bean
+		static Topic<Order> orders(GossipCluster cluster) {
+			return cluster.topic("orders", Order.CODEC);
+		}
+
+		@EventListener
+		void received(TopicMessage<Order> message) {
+			this.benchmark.hear(message.payload().isLast);
+		}
+
 	}
 
 }
