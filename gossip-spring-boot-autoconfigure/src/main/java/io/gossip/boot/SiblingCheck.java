@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
@@ -48,8 +49,13 @@ final class SiblingCheck extends DeserializationProblemHandler {
 	}
 
 	private boolean isSibling(String name) {
-		return !name.equals(this.payload.getSimpleName())
-				&& this.family.stream().anyMatch((type) -> type.getSimpleName().equals(name));
+		return !name.equals(nameOf(this.payload))
+				&& this.family.stream().map(SiblingCheck::nameOf).anyMatch(name::equals);
+	}
+
+	private static String nameOf(Class<?> type) {
+		JsonTypeName name = type.getAnnotation(JsonTypeName.class);
+		return (name != null && !name.value().isEmpty()) ? name.value() : type.getSimpleName();
 	}
 
 }

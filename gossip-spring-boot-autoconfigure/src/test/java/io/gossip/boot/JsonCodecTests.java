@@ -91,6 +91,8 @@ class JsonCodecTests {
 		assertThatRuntimeException().isThrownBy(() -> subtype.decode(family.encode(new Closed())))
 			.withMessageContainingAll("Closed", "Placed");
 		assertThatRuntimeException().isThrownBy(() -> JsonCodec.of(Closed.class).decode(family.encode(placed)));
+		byte[] renamed = JsonCodec.of(Renamed.class).encode(new Renamed.One(1));
+		assertThatRuntimeException().isThrownBy(() -> JsonCodec.of(Renamed.Two.class).decode(renamed));
 		assertThat(decode("{\"@type\":\"price\",\"item\":\"tea\"}").item()).as("of no family").isEqualTo("tea");
 	}
 
