@@ -96,7 +96,8 @@ final class ColdStartCheck implements SmartLifecycle {
 		if (isChecked() && this.starter.earlyReads.isOutdated()) {
 			throw fail(new MissingRequirementException(
 					"A bean has read a feature flag while the table gossip_values could not be read, and has got"
-							+ " the default. The flag's value has arrived since, so that bean could undo a kill switch.",
+							+ " the default. The flag's value has arrived since, so that bean could undo"
+							+ " a kill switch.",
 					"Start the instance again, and read flags when you need them instead of in a constructor."
 							+ OPT_OUT));
 		}
