@@ -68,9 +68,10 @@ class MessageBudgetTests {
 		this.world.run(Duration.ofSeconds(20));
 
 		fillWhileStuck(12);
-		IntStream.range(0, 500).forEach((_) -> evictions(0).publish(new byte[8192]));
+		// Most must be fetched, so they stay within a thirteenth of the histories.
+		IntStream.range(0, 280).forEach((_) -> evictions(0).publish(new byte[8192]));
 		this.world.run(SECOND);
-		assertThat(evicted).hasValue(500);
+		assertThat(evicted).hasValue(280);
 		assertThat(releaseWhatIsKept()).isBetween(30L << 20, 42L << 20);
 
 		this.world.node(0).gossipNode().start();
