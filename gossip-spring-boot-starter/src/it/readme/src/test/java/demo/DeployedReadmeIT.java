@@ -76,7 +76,8 @@ class DeployedReadmeIT {
 		ChildProcess.Command command = ChildProcess.java("-Duser.home=" + home, "-jar", "target/demo-1.jar")
 			.arguments(arguments)
 			.through("unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", script, "sh")
-			.through("env", "-i", "PATH=" + System.getenv("PATH"));
+			.through("env", "-i", "PATH=" + System.getenv("PATH"),
+					"JDK_JAVA_OPTIONS=" + System.getenv().getOrDefault("JDK_JAVA_OPTIONS", ""));
 		return new Instance(hosts.get(host), hosts.get(host).start(command));
 	}
 
