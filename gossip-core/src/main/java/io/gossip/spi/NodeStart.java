@@ -50,14 +50,14 @@ public interface NodeStart {
 	void awaitValueTable();
 
 	/**
-	 * Returns why the node has not read its table of values, or null if it has, if it has
-	 * no table, or if a running instance of its service has sent the values instead.
+	 * Returns why the node has not read its table of values, or null if it has or has
+	 * none.
 	 */
 	@Nullable UnreadTable unreadTable();
 
 	/**
 	 * Reads an {@linkplain #unreadTable() unread table} once more, and waits up to five
-	 * seconds for the values, from there or from another instance.
+	 * seconds for the answer, and for the values from there or from another instance.
 	 */
 	void retryValueTable();
 
@@ -85,8 +85,9 @@ public interface NodeStart {
 	 *
 	 * @param problem what the last attempt has met
 	 * @param isDenied whether the database answers, and refuses the statement
+	 * @param isReplaced whether a running instance of the service has sent the values
 	 */
-	record UnreadTable(String problem, boolean isDenied) {
+	record UnreadTable(String problem, boolean isDenied, boolean isReplaced) {
 	}
 
 }

@@ -35,16 +35,11 @@ public interface TypedValues {
 	 *
 	 * <p>
 	 * Once a record is bound, the application becomes ready only when it has the values
-	 * of the cluster, or the join timeout has passed. A deployed instance that has none
-	 * by then, because it cannot read their table, fails its start.
+	 * of the cluster, or the join timeout has passed.
 	 * @param prefix the prefix in kebab case, such as {@code checkout}
 	 * @param type a record
-	 * @return a thread-safe supplier of the latest valid settings. Its first call starts
-	 * the node if necessary, and waits for the first attempt to join and for the table.
-	 * After that, it neither waits nor throws, with one exception: if the application has
-	 * not used any values during its start, it throws an {@link IllegalStateException}
-	 * for as long as a deployed instance can get the values neither from their table nor
-	 * from another instance.
+	 * @return a thread-safe supplier of the latest valid settings. Until it has once
+	 * returned them, it waits and throws like a read of {@link ClusterValues}.
 	 * @throws IllegalArgumentException if the prefix is invalid, or the type is not a
 	 * record
 	 * @throws BindException if the application's own properties are invalid even without

@@ -2,6 +2,7 @@ package io.gossip.internal.state;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.gossip.NodeId;
@@ -36,6 +37,14 @@ public final class ValueArrival {
 	/** See {@link ServiceMetadata#VALUES}. */
 	private volatile boolean isTableUnread;
 
+	/**
+	 * Whether the node has the entries of its table, unlike the saver, which has them
+	 * first.
+	 */
+	private volatile boolean isTableRead;
+
+	private volatile boolean isTableReplaced;
+
 	public ValueArrival(Node node, SavedValues saved, Scheduler scheduler) {
 		this.node = node;
 		this.saved = saved;
@@ -57,7 +66,11 @@ public final class ValueArrival {
 	/** Follows a step of the engine. This runs for every packet. */
 	public void review() {
 		ValueSaver table = this.saved.table();
-		if (this.isTableUnread && table != null && (table.isRead() || this.standIn.find())) {
+		if (!this.isTableRead && table != null && table.isRead()) {
+			this.isTableRead = true;
+		}
+		if (this.isTableUnread && (this.isTableRead || this.standIn.find())) {
+			this.isTableReplaced = !this.isTableRead;
 			this.isTableUnread = false;
 			this.node.publishMetadata();
 		}
@@ -71,7 +84,7 @@ public final class ValueArrival {
 		else if (phase == NodePhase.JOINED) {
 			this.joined.complete(null);
 		}
-		if (!this.isTableUnread || (table != null && table.refusals() > 0)) {
+		if (table == null || this.isTableRead || this.isTableReplaced || table.refusals() > 0) {
 			this.answered.complete(null);
 		}
 	}
@@ -103,15 +116,18 @@ public final class ValueArrival {
 	/** Returns why the table is unread, or null. Any thread may call this method. */
 	public @Nullable UnreadTable unreadTable() {
 		ValueSaver table = this.saved.table();
-		return (this.isTableUnread && table != null) ? new UnreadTable(table.problem(), table.refusals() > 0) : null;
+		return (table != null && !this.isTableRead)
+				? new UnreadTable(table.problem(), table.refusals() > 0, this.isTableReplaced) : null;
 	}
 
-	/** Reads the table again at once, or after the attempt that is under way. */
-	public void retry() {
+	/**
+	 * Reads the table again at once, or after the attempt that is under way.
+	 * @return completes when that read has ended, with the reason if it has failed
+	 */
+	public CompletableFuture<Optional<String>> retry() {
 		ValueSaver table = this.saved.table();
-		if (this.isTableUnread && table != null) {
-			var _ = table.saveNow();
-		}
+		return (table != null && !table.isRead()) ? table.saveNow()
+				: CompletableFuture.completedFuture(Optional.empty());
 	}
 
 	public boolean isAwaited() {

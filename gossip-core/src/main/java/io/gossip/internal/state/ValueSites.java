@@ -61,13 +61,17 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 		}
 	}
 
+	public boolean hasTable(GossipConfig config) {
+		return this.database != null && config.get(Settings.VALUES_STORE) == ValueStorage.JDBC;
+	}
+
 	/**
 	 * Returns false if there is a table, and a read fails or takes longer than at a
 	 * start.
 	 */
 	public boolean isTableReadable(GossipConfig config, Scheduler scheduler) {
 		ValueStore table = this.database;
-		if (table == null || config.get(Settings.VALUES_STORE) != ValueStorage.JDBC) {
+		if (table == null || !hasTable(config)) {
 			return true;
 		}
 		CompletableFuture<Boolean> read = CompletableFuture.supplyAsync(() -> {

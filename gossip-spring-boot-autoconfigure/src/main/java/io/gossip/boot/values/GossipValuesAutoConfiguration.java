@@ -1,6 +1,7 @@
 package io.gossip.boot.values;
 
 import io.gossip.boot.TypedValues;
+import io.gossip.boot.autoconfigure.ColdStartCheck;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.node.GossipNode;
@@ -24,8 +25,9 @@ public final class GossipValuesAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	TypedValues gossipTypedValues(GossipNode node, NodeStarter starter, ConfigurableEnvironment environment) {
-		return new ClusterTypedValues(node, starter, environment);
+	TypedValues gossipTypedValues(GossipNode node, NodeStarter starter, ColdStartCheck check,
+			ConfigurableEnvironment environment) {
+		return new ClusterTypedValues(node, starter, check, environment);
 	}
 
 }

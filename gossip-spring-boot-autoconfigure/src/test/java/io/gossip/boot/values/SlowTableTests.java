@@ -1,5 +1,6 @@
 package io.gossip.boot.values;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +54,8 @@ class SlowTableTests {
 
 	private static final String DEPLOYED = "--spring.main.cloud-platform=kubernetes";
 
+	private static final String DOWN = "jdbc:h2:mem:down;IFEXISTS=TRUE";
+
 	private final JdbcDataSource database = new JdbcDataSource();
 
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
@@ -60,7 +64,9 @@ class SlowTableTests {
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
-	private Runnable afterReading;
+	private Path stateDirectory;
+
+	private ClusterValues injected;
 
 	@BeforeEach
 	void saveTheSwitch() {
@@ -71,7 +77,7 @@ class SlowTableTests {
 		this.world.run(Duration.ofSeconds(1));
 		assertThat(first.services().changeValue("charging", "off", null).unsaved()).isNull();
 		first.halt();
-		this.database.setURL("jdbc:h2:mem:down;IFEXISTS=TRUE");
+		this.database.setURL(DOWN);
 	}
 
 	private void wakeUpAfter(int seconds) {
@@ -93,7 +99,8 @@ class SlowTableTests {
 						.set(Settings.SERVICE, "shop")
 						.set(Settings.VALUES_STORE, ValueStorage.JDBC)
 						.build(),
-					seeds, new ValueSites(new ValueTable(this.database, "shop", true), null, null, "", true));
+					seeds,
+					new ValueSites(new ValueTable(this.database, "shop", true), this.stateDirectory, null, "", true));
 	}
 
 	private <T> T start(Class<T> application, SeedProvider seeds, String... arguments) {
@@ -146,11 +153,9 @@ class SlowTableTests {
 	}
 
 	@Test
-	void theStartFailsIfAValueArrivesForADefaultThatAConstructorHasGot() {
+	void aConstructorGetsTheSavedValueFromATableThatComesJustAfterTheJoinTimeout() {
 		wakeUpAfter(22);
-		assertThatException().isThrownBy(() -> start(Reading.class, null, DEPLOYED))
-			.havingRootCause()
-			.withMessageContaining("has got the default");
+		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("off");
 	}
 
 	private SeedProvider anotherServiceWithAValue() {
@@ -165,29 +170,72 @@ class SlowTableTests {
 		return () -> List.of(gateway.cluster().localMember().address().toString());
 	}
 
-	@Test
-	void anOwnPutDoesNotOutdateWhatAConstructorHasReadFromAnotherService() {
-		start(ListingAndPutting.class, anotherServiceWithAValue(), DEPLOYED);
-		assertThat(this.contexts.getFirst().getBean(ClusterValues.class).all()).containsOnlyKeys("gateway.version",
-				"count");
-	}
-
-	@Test
-	void theValueOfAnotherServiceDoesNotExcuseADefaultThatAConstructorHasGot() {
+	@ParameterizedTest
+	@ValueSource(classes = { Runner.class, Reading.class, PuttingADefault.class, PuttingAsynchronously.class,
+			CatchingTheRefusal.class, FirstUsingInARunner.class })
+	void theValueOfAnotherServiceExcusesNoDefaultAndTheSwitchStaysSaved(Class<?> application) {
 		SeedProvider seeds = anotherServiceWithAValue();
-		this.afterReading = () -> {
-			wakeUpAfter(0);
-			this.world.run(Duration.ofSeconds(5));
-		};
-		assertThatException().isThrownBy(() -> start(ReadingBeforeASlowBean.class, seeds, DEPLOYED))
-			.havingRootCause()
-			.withMessageContaining("has got the default");
+		assertThatException().isThrownBy(() -> start(application, seeds, DEPLOYED))
+			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
+			.hasMessageContainingAll("No running instance of its service", "another service",
+					"gossip.values.start-with-defaults=true");
+		wakeUpAfter(0);
+		this.world.run(Duration.ofSeconds(60));
+		assertThat(start(Reading.class, seeds, DEPLOYED).seen).isEqualTo("off");
 	}
 
 	@Test
-	void aRunnerThatIsTheFirstToReadAFlagNeverGetsItsDefault() {
-		wakeUpAfter(22);
-		assertThat(start(FirstUsingInARunner.class, null, DEPLOYED).seen).isEqualTo("off");
+	void aStateDirectoryReplacesTheTableOnlyForATeamThatPrefersDefaults(@TempDir Path directory) {
+		this.stateDirectory = directory;
+		this.database.setURL(this.url);
+		GossipNode previous = node(null);
+		previous.start();
+		this.world.run(Duration.ofSeconds(5));
+		previous.halt();
+		this.database.setURL(DOWN);
+		assertThatException().isThrownBy(() -> start(Reading.class, null, DEPLOYED))
+			.havingRootCause()
+			.withMessageContainingAll("state directory", "gossip.values.start-with-defaults=true");
+		assertThat(start(Reading.class, null, DEPLOYED, "--gossip.values.start-with-defaults=true").seen)
+			.isEqualTo("off");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { AskingTheCluster.class, CreatedLazily.class })
+	void aRequestThatIsTheFirstToReadAFlagWaitsForADatabaseThatIsWakingUp(
+			Class<? extends Supplier<String>> application) {
+		wakeUpAfter(12);
+		assertThat(start(application, null, DEPLOYED, "--spring.main.lazy-initialization=true").get()).isEqualTo("off");
+	}
+
+	@Test
+	void afterTheJoinTimeoutARequestFailsWithoutWaiting() {
+		Supplier<String> request = start(AskingTheCluster.class, null, DEPLOYED);
+		this.world.run(Duration.ofSeconds(20));
+		Duration before = this.world.now();
+		assertThatIllegalStateException().isThrownBy(request::get);
+		assertThat(this.world.now()).isEqualTo(before);
+	}
+
+	@Test
+	void aContextThatFailsBeforeItsNodeHasStartedHandsOutNoDefault() {
+		assertThatException().isThrownBy(() -> start(FailingAfterAnInjection.class, null, DEPLOYED));
+		assertThatIllegalStateException().isThrownBy(() -> this.injected.get("charging"))
+			.withMessageContaining("has not been started");
+	}
+
+	@Test
+	void thirtyReplicasReadATableThatIsFiveSecondsLateWithoutTakingTurns() {
+		wakeUpAfter(5);
+		GossipNode seed = node(null);
+		seed.start();
+		List<GossipNode> replicas = new ArrayList<>(List.of(seed));
+		while (replicas.size() < 30) {
+			replicas.add(node(() -> List.of(seed.cluster().localMember().address().toString())));
+			replicas.getLast().start();
+		}
+		this.world.run(Duration.ofSeconds(7));
+		assertThat(replicas).allMatch((replica) -> replica.services().start().unreadTable() == null);
 	}
 
 	@ParameterizedTest
@@ -202,15 +250,19 @@ class SlowTableTests {
 		assertThat(request.get()).isEqualTo("off");
 	}
 
-	@Test
-	void aRecordThatIsBoundLateFailsUntilTheTableIsRead() {
+	private void saveTheSwitchOfTheRecord() {
 		this.database.setURL(this.url);
 		GossipNode writer = node(null);
 		writer.start();
 		this.world.run(Duration.ofSeconds(1));
 		assertThat(writer.services().changeValue("billing.charging", "off", null).unsaved()).isNull();
 		writer.halt();
-		this.database.setURL("jdbc:h2:mem:down;IFEXISTS=TRUE");
+		this.database.setURL(DOWN);
+	}
+
+	@Test
+	void aRecordThatIsBoundLateFailsUntilTheTableIsRead() {
+		saveTheSwitchOfTheRecord();
 		Supplier<Billing> billing = start(BindingLate.class, null, DEPLOYED).bind();
 		assertThatIllegalStateException().isThrownBy(billing::get);
 		wakeUpAfter(0);
@@ -219,12 +271,19 @@ class SlowTableTests {
 		assertThat(billing.get().charging()).isEqualTo("off");
 	}
 
+	@Test
+	void aRecordThatIsFirstBoundInARequestWaitsForTheTableBesideAnotherService() {
+		saveTheSwitchOfTheRecord();
+		BindingLate request = start(BindingLate.class, anotherServiceWithAValue(), DEPLOYED);
+		wakeUpAfter(10);
+		assertThat(request.bind().get().charging()).isEqualTo("off");
+	}
+
 	@ParameterizedTest
-	@ValueSource(classes = { PuttingADefault.class, PuttingAsynchronously.class, CatchingTheRefusal.class })
-	void aPutIfAbsentThatCouldNotReadTheTableIsRefusedAndOverwritesNothing(Class<?> application) {
+	@ValueSource(classes = { PuttingADefault.class, PuttingAsynchronously.class })
+	void aPutIfAbsentWaitsForTheTableAndOverwritesNothing(Class<?> application) {
 		wakeUpAfter(22);
-		assertThatException().isThrownBy(() -> start(application, null, DEPLOYED))
-			.withRootCauseInstanceOf(MissingRequirementException.class);
+		start(application, null, DEPLOYED);
 		this.world.run(Duration.ofSeconds(60));
 		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("off");
 	}
@@ -263,7 +322,7 @@ class SlowTableTests {
 		GossipNode old = node(null);
 		old.start();
 		this.world.run(Duration.ofSeconds(15));
-		this.database.setURL("jdbc:h2:mem:down;IFEXISTS=TRUE");
+		this.database.setURL(DOWN);
 		AtomicReference<Address> listed = new AtomicReference<>(this.world.addNode().address());
 		this.world.after(Duration.ofSeconds(6), () -> listed.set(old.cluster().localMember().address()));
 		SeedProvider seeds = () -> List.of(listed.get().toString());
@@ -327,19 +386,11 @@ class SlowTableTests {
 	record Billing(@DefaultValue("on") String charging) {
 	}
 
-	static class ListingAndPutting {
+	static class FailingAfterAnInjection {
 
-		ListingAndPutting(ClusterValues values) {
-			values.put("count", Integer.toString(values.all().size()));
-		}
-
-	}
-
-	static class ReadingBeforeASlowBean {
-
-		ReadingBeforeASlowBean(ClusterValues values, SlowTableTests test) {
-			values.get("charging");
-			test.afterReading.run();
+		FailingAfterAnInjection(ClusterValues values, SlowTableTests test) {
+			test.injected = values;
+			throw new IllegalArgumentException("misconfigured");
 		}
 
 	}

@@ -17,17 +17,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
-import io.gossip.boot.TypedValues;
+import io.gossip.GossipCluster;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.spi.NodeServices;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestKeys;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -39,6 +40,10 @@ import static org.assertj.core.api.Assertions.assertThatException;
 abstract class ValuesServerContract extends JdbcValuesContract {
 
 	private static final Duration OFTEN = Duration.ofMillis(100);
+
+	private static final String WITH_DEFAULTS = "gossip.values.start-with-defaults=true";
+
+	private String seed = "optional:127.0.0.1:1";
 
 	/** Returns a statement that keeps readers out of the table until the session ends. */
 	abstract String tableLock();
@@ -101,44 +106,77 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 		assertThatJobsWaitDuring("REVOKE SELECT ON gossip_values FROM app");
 	}
 
-	private ConfigurableApplicationContext deployAsUser(Class<?> application) throws IOException {
-		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "optional:127.0.0.1:1");
+	private ConfigurableApplicationContext deployAsUser(Class<?> application, String... properties) throws IOException {
+		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), this.seed);
 		return TestNode.application(WithDatabase.class)
 			.sources(application)
 			.properties("test.url=" + url().replace("user=test", "user=app"), "gossip.cluster=shop",
 					"gossip.values.store=jdbc", "gossip.seeds=file:" + seeds, "gossip.security.key=" + TestKeys.KEY)
+			.properties(properties)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("contract", this))
 			.web(WebApplicationType.NONE)
 			.run("--spring.main.cloud-platform=kubernetes");
 	}
 
-	@Test
-	void aDeployedInstanceWithJobsThatIsDeniedTheTableFailsAndNamesTheGrant() throws SQLException {
+	private void saveTheSwitchAndRevokeTheGrant() throws SQLException {
+		save(start(), "sms", "off");
 		pauseAndStop();
 		execute("REVOKE SELECT ON gossip_values FROM app");
-		assertThatException().isThrownBy(() -> deployAsUser(WithJob.class).close())
-			.havingRootCause()
-			.withMessageContainingAll("has scheduled jobs", "denied", "GRANT SELECT");
+	}
+
+	private void assertThatTheStartIsDenied(Class<?> application, String... properties) {
+		assertThatException().isThrownBy(() -> deployAsUser(application, properties).close())
+			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
+			.hasMessageContainingAll("denied", "GRANT SELECT", "schema.sql", "read no flag in a constructor",
+					"gossip.values.store=memory");
+	}
+
+	private void useAsSeed(ConfigurableApplicationContext context) {
+		this.seed = TestNode.cluster(context).localMember().address().toString();
 	}
 
 	@Test
-	void aMigrationCanAddTheGrantAfterAConstructorHasReadAFlag() throws Exception {
-		save(start(), "other", "value");
-		pauseAndStop();
-		execute("REVOKE SELECT ON gossip_values FROM app");
-		try (ConfigurableApplicationContext context = deployAsUser(Migrating.class)) {
-			assertThat(whenReady(context)).containsOnlyKeys("other", "deployed.limit");
+	void aDeniedTableFailsTheStartOfADeployedInstanceWithNeitherFlagsNorJobs() throws SQLException {
+		saveTheSwitchAndRevokeTheGrant();
+		assertThatTheStartIsDenied(WithoutFlags.class);
+	}
+
+	@Test
+	void aTeamThatPrefersDefaultsStartsWithADeniedTableUnlessItHasJobs() throws Exception {
+		saveTheSwitchAndRevokeTheGrant();
+		try (ConfigurableApplicationContext context = deployAsUser(PuttingItsVersion.class, WITH_DEFAULTS)) {
+			assertThat(context.getBean(ClusterValues.class).get("sms")).isEmpty();
+		}
+		assertThatTheStartIsDenied(WithJob.class, WITH_DEFAULTS);
+	}
+
+	@Test
+	void theVersionThatAnotherReplicaHasPutDoesNotExcuseADeniedTable() throws Exception {
+		saveTheSwitchAndRevokeTheGrant();
+		try (ConfigurableApplicationContext replica = deployAsUser(PuttingItsVersion.class, WITH_DEFAULTS)) {
+			useAsSeed(replica);
+			assertThatTheStartIsDenied(PuttingItsVersion.class);
 		}
 	}
 
 	@Test
-	void aMigrationThatUncoversAKillSwitchCostsOneMoreStart() throws Exception {
+	void aRollingDeploymentStopsAtADeniedTableUnlessItsMigrationAddsTheGrant() throws Exception {
 		save(start(), "sms", "off");
 		pauseAndStop();
-		execute("REVOKE SELECT ON gossip_values FROM app");
-		assertThatException().isThrownBy(() -> deployAsUser(Migrating.class).close())
-			.havingRootCause()
-			.withMessageContaining("has got the default");
+		try (ConfigurableApplicationContext old = deployAsUser(PuttingItsVersion.class)) {
+			useAsSeed(old);
+			execute("REVOKE SELECT ON gossip_values FROM app");
+			assertThatTheStartIsDenied(PuttingItsVersion.class);
+			try (ConfigurableApplicationContext context = deployAsUser(Migrating.class)) {
+				assertThat(context.getBean(Migrating.class).sms).isEqualTo("off");
+			}
+		}
+	}
+
+	@Test
+	void aConstructorGetsAFlagAfterTheMigrationThatGrantsTheTableButNotBefore() throws Exception {
+		saveTheSwitchAndRevokeTheGrant();
+		assertThatTheStartIsDenied(ReadingBeforeItsMigration.class);
 		try (ConfigurableApplicationContext context = deployAsUser(Migrating.class)) {
 			assertThat(context.getBean(Migrating.class).sms).isEqualTo("off");
 		}
@@ -249,6 +287,10 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 		awaitWarning(reader, "are unsaved");
 	}
 
+	static class WithoutFlags {
+
+	}
+
 	static class WithJob {
 
 		WithJob(ClusterJobs jobs) {
@@ -258,20 +300,33 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 
 	}
 
-	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
+	static class PuttingItsVersion {
+
+		PuttingItsVersion(ClusterValues values) {
+			values.put("deployed.version", "7");
+		}
+
+	}
+
+	/** Its node starts, and is denied the table, before the migration. */
 	static class Migrating extends WithJob {
 
 		private final String sms;
 
-		Migrating(ClusterJobs jobs, ClusterValues values, TypedValues records, ValuesServerContract database)
-				throws SQLException {
-			super(jobs);
-			this.sms = values.get("sms").orElse("on");
-			values.put("deployed.limit", Integer.toString(records.bind("checkout", Checkout.class).get().limit()));
+		Migrating(GossipCluster cluster, ValuesServerContract database) throws SQLException {
+			super(cluster.jobs());
+			cluster.localMember();
 			database.execute("GRANT SELECT ON gossip_values TO app");
+			this.sms = cluster.values().get("sms").orElse("on");
 		}
 
-		record Checkout(int limit) {
+	}
+
+	static class ReadingBeforeItsMigration {
+
+		ReadingBeforeItsMigration(ClusterValues values, ValuesServerContract database) throws SQLException {
+			values.get("sms");
+			database.execute("GRANT SELECT ON gossip_values TO app");
 		}
 
 	}
