@@ -112,6 +112,8 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 			.sources(application)
 			.properties("test.url=" + url().replace("user=test", "user=app"), "gossip.cluster=shop",
 					"gossip.values.store=jdbc", "gossip.seeds=file:" + seeds, "gossip.security.key=" + TestKeys.KEY)
+			// A test's node is too patient to notice that a refused instance has halted.
+			.properties("spring.lifecycle.timeout-per-shutdown-phase=1s")
 			.properties(properties)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("contract", this))
 			.web(WebApplicationType.NONE)
