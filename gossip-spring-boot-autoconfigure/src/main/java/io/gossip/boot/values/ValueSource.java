@@ -75,6 +75,13 @@ final class ValueSource implements IterableConfigurationPropertySource {
 		}
 	}
 
+	/** Returns the maps with plain values that the binder has met. */
+	Set<ConfigurationPropertyName> plainMaps() {
+		Set<ConfigurationPropertyName> plain = new HashSet<>(this.maps.keySet());
+		plain.removeIf((name) -> Boolean.FALSE.equals(this.maps.get(name)));
+		return plain;
+	}
+
 	@Override
 	public @Nullable ConfigurationProperty getConfigurationProperty(ConfigurationPropertyName name) {
 		// The spelling of a constant by which the binder has found its entry comes first.

@@ -44,7 +44,7 @@ class BoundValueChangesTests {
 
 	private static final String[] SHOP = { "--shop.blocked=aa,bb,cc", "--shop.steps[0].count=1",
 			"--shop.steps[1].count=2", "--shop.tenants.acme.tags=a,b", "--shop.tenants[acme.com].count=3",
-			"--shop.tiers.silver.count=4" };
+			"--shop.tiers.silver.count=4", "--shop.extras.d=1", "--shop.extras.e.f=2" };
 
 	/** Each is the listed name of a setting, followed by its other spellings. */
 	private static final List<String> KEYS = List.of("limit LIMIT", "limt", "blocked", "blocked[0]", "blocked[3]",
@@ -54,7 +54,8 @@ class BoundValueChangesTests {
 			"tenants[acme.com].count", "enabled.gold-plus enabled.GOLD_PLUS enabled[GOLD_PLUS]",
 			"enabled.silver enabled.SILVER", "tiers.gold-plus.count tiers.GOLD_PLUS.count",
 			"tiers.gold-plus.tags tiers.goldplus.tags tiers.GOLD_PLUS.tags", "tiers.silver.tags tiers.SILVER.tags",
-			"ports.7 ports.07", "ports.8");
+			"ports.7 ports.07", "ports.8", "min MIN", "max MAX", "extras.x extras[x]", "extras.x.y", "extras.x.y.z",
+			"extras.x.w", "extras.d", "extras.d.y", "extras.e", "extras.e.f", "extras.e.g");
 
 	@AutoClose
 	private final SimulatedApplications applications = new SimulatedApplications();
@@ -314,38 +315,131 @@ class BoundValueChangesTests {
 		assertThat(service.settings()).containsOnlyKeys(listed);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "x.y, x", "x, x.y", "x.y.z, x", "x.y.z, x.y", "x.y, x.y.z", "x[0], x", "x, x[0]" })
+	void anEntryOfAMapOfObjectsReplacesNeitherAValueNorADefaultAboveOrBelowIt(String first, String second) {
+		Service service = new Service("--preset.extras." + first + "=1");
+		for (String prefix : List.of("preset", "saved")) {
+			Supplier<Billing> settings = service.bind(prefix, Billing.class);
+			if (prefix.equals("saved")) {
+				assertThat(service.set("saved.extras." + first, "1")).isEqualTo("204");
+			}
+			Billing before = settings.get();
+			assertThat(service.set(prefix + ".extras." + second, "2")).startsWith("400").contains("\"force\": true");
+			assertThat(settings.get()).isEqualTo(before);
+			assertThat(service.set(prefix + ".extras.other", "2")).isEqualTo("204");
+		}
+	}
+
+	@Test
+	void aTextReplacesAllPartsOfTheObjectThatItIsConvertedTo() {
+		Service service = new Service("--offer.price=5 EUR");
+		Supplier<Offer> offer = service.bind("offer", Offer.class);
+		assertThat(service.set("offer.price", "6 USD")).isEqualTo("204");
+		assertThat(offer.get().price()).isEqualTo(new Price(6, "USD"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "shop.max, shop.min, shop.max", "shop.max, shop.min, SHOP.MAX",
+			"shop.free[0], shop.free[1], shop.free[0]" })
+	void aValueThatAnotherNeedsCanBeRemovedOnlyAfterThatOne(String needed, String other, String spelling) {
+		Supplier<Shop> shop = this.service.bind("shop", Shop.class);
+		Shop defaults = shop.get();
+		this.service.set(needed, "8");
+		this.service.set(other, "6");
+		assertThat(this.service.remove(spelling)).startsWith("400").contains(spelling, "?force=true");
+		assertThat(this.values.all()).containsOnlyKeys(needed, other);
+		assertThat(this.service.remove(other)).isEqualTo("204");
+		assertThat(this.service.remove(spelling)).isEqualTo("204");
+		assertThat(shop.get()).isEqualTo(defaults);
+	}
+
+	@Test
+	void aForcedRemovalBlocksOnlyTheChangesThatARestartWouldLose() {
+		Supplier<Shop> shop = this.service.bind("shop", Shop.class);
+		this.service.set("shop.max", "8");
+		this.service.set("shop.min", "6");
+		assertThat(this.service.forceRemoval("shop.max")).isEqualTo("204");
+		assertThat(this.service.remove("shop.max")).startsWith("404");
+		assertThat(this.service.set("shop.min", "7")).startsWith("400").contains("restart", "must not exceed");
+		assertThat(this.service.set("shop.limit", "5")).isEqualTo("204");
+		assertThat(this.service.remove("shop.limit")).isEqualTo("204");
+		assertThat(this.service.set("shop.min", "2")).isEqualTo("204");
+		assertThat(shop.get()).extracting(Shop::min, Shop::max).containsExactly(2, 4);
+	}
+
+	@Test
+	void aRejectedValueCanBeRemovedUnlessAnotherNeedsTheOneThatItHasReplaced() {
+		Supplier<Shop> shop = this.service.bind("shop", Shop.class);
+		this.service.set("shop.max", "8");
+		this.service.set("shop.min", "6");
+		this.service.set("shop.limit", "5");
+		for (String key : List.of("shop.limit", "shop.ports.7", "shop.limt", "shop.max")) {
+			assertThat(this.service.force(key, "x")).isEqualTo("204");
+		}
+		for (String key : List.of("shop.limit", "shop.ports.7", "shop.limt")) {
+			assertThat(this.service.remove(key)).isEqualTo("204");
+			assertThat(this.service.remove(key)).startsWith("404");
+		}
+		assertThat(this.service.remove("shpo.limit")).startsWith("404");
+		assertThat(this.service.remove("shop.max")).startsWith("400");
+		assertThat(shop.get()).extracting(Shop::limit, Shop::min, Shop::max).containsExactly(1, 6, 8);
+	}
+
 	/** Applies each accepted change to a plain map of all settings as well. */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
-	void afterAnySeriesOfPostsEach204HasChangedExactlyItsSettingAndEach400Nothing(int seed) {
+	void inAnySeriesOfChangesOnlyA204ChangesASettingAndOnlyItsOwnAndANewInstanceAgrees(int seed) {
 		Service shop = new Service(SHOP);
-		shop.bind("shop", Shop.class);
+		Supplier<Shop> running = shop.bind("shop", Shop.class);
+		Map<String, String> defaults = shop.settings();
 		Random random = new Random(seed);
 		Map<String, Integer> answers = new TreeMap<>();
-		for (int i = 0; i < 300; i++) {
+		for (int i = 1; i <= 400; i++) {
 			String[] spellings = KEYS.get(random.nextInt(KEYS.size())).split(" ");
 			String key = "shop." + spellings[random.nextInt(spellings.length)];
 			String setting = "shop." + spellings[0];
 			String value = (random.nextInt(8) == 0) ? "x"
 					: key.contains("enabled") ? "" + random.nextBoolean() : "" + random.nextInt(9);
+			boolean isRemoval = random.nextInt(3) == 0;
+			String change = isRemoval ? "DELETE" : "POST";
 			Map<String, String> expected = shop.settings();
-			String status = shop.set(key, value).substring(0, 3);
-			answers.merge(status, 1, Integer::sum);
+			String status = (isRemoval ? shop.remove(key) : shop.set(key, value)).substring(0, 3);
+			answers.merge(change + " " + status, 1, Integer::sum);
 			Map<String, String> actual = shop.settings();
-			if (status.equals("204")) {
+			String parent = setting.substring(0, setting.lastIndexOf('.') + 1);
+			if (status.equals("204") && isRemoval) {
+				// A record goes with its last value.
+				if (actual.keySet().stream().noneMatch((other) -> other.startsWith(parent))) {
+					expected.keySet().removeIf((other) -> other.startsWith(parent));
+				}
+				expected.put(setting, defaults.getOrDefault(setting, ""));
+				// A list without a default falls back on the values of its elements.
+				String list = setting.replaceFirst("\\[\\d]$", "");
+				for (Map<String, String> settings : List.of(expected, actual)) {
+					settings.values().removeAll(Set.of("", "0"));
+					if (setting.endsWith("]") || setting.equals("shop.free")) {
+						settings.remove(list);
+					}
+				}
+			}
+			else if (status.equals("204")) {
 				apply(expected, setting, value);
 				// A new record has the defaults of its other components.
-				String parent = setting.substring(0, setting.lastIndexOf('.') + 1);
 				actual.keySet().removeIf((other) -> other.startsWith(parent) && !expected.containsKey(other));
 				expected.keySet()
 					.removeIf((empty) -> expected.get(empty).isEmpty() && setting.startsWith(empty)
 							&& !actual.containsKey(empty));
 			}
-			assertThat(actual).as("%s for %s=%s", status, key, value).isEqualTo(expected);
+			assertThat(actual).as("%s for %s %s=%s", status, change, key, value).isEqualTo(expected);
 			this.applications.run(0.2);
+			if (i % 200 == 0) {
+				assertThat(new Service(SHOP).bind("shop", Shop.class).get()).isEqualTo(running.get());
+			}
 		}
-		assertThat(answers).containsOnlyKeys("204", "400")
-			.allSatisfy((_, count) -> assertThat(count).isGreaterThan(50));
+		assertThat(answers.keySet()).isSubsetOf("POST 204", "POST 400", "DELETE 204", "DELETE 400", "DELETE 404");
+		assertThat(List.of("POST 204", "POST 400", "DELETE 204", "DELETE 404"))
+			.allSatisfy((answer) -> assertThat(answers.get(answer)).isGreaterThan(20));
 	}
 
 	private static void apply(Map<String, String> settings, String setting, String value) {
@@ -407,7 +501,11 @@ class BoundValueChangesTests {
 		}
 
 		String remove(String key) {
-			return describe(this.endpoint.remove(SecurityContext.NONE, new String[] { key }, null));
+			return describe(this.endpoint.remove(SecurityContext.NONE, new String[] { key }, null, null));
+		}
+
+		String forceRemoval(String key) {
+			return describe(this.endpoint.remove(SecurityContext.NONE, new String[] { key }, null, true));
 		}
 
 		private static String describe(WebEndpointResponse<Object> answer) {
@@ -435,16 +533,29 @@ class BoundValueChangesTests {
 	record Shop(@DefaultValue("1") int limit, List<String> blocked, @DefaultValue( {
 			"x", "y" }) List<String> codes, List<String> free, List<Step> steps, List<Step> later,
 			@DefaultValue Step first, Map<String, Step> tenants, Map<Tier, Boolean> enabled, Map<Tier, Step> tiers,
-			Map<Integer, Integer> ports){
+			Map<Integer, Integer> ports, int min, @DefaultValue("4") int max, Map<String, Object> extras){
 
 		Shop {
 			Assert.isTrue(limit > 0, "the limit must be positive");
+			Assert.isTrue(min <= max, "the minimum must not exceed the maximum");
 		}
 
 	}
 
 	record Hosts(Map<String, Duration> timeouts, Map<String, BigDecimal> prices, Map<String, DataSize> sizes,
 			Map<String, Integer> counts, Map<String, Tier> tiers) {
+	}
+
+	record Offer(Price price) {
+	}
+
+	public record Price(int amount, String currency) {
+
+		public static Price valueOf(String text) {
+			return new Price(Integer.parseInt(text.substring(0, text.indexOf(' '))),
+					text.substring(text.indexOf(' ') + 1));
+		}
+
 	}
 
 	record Step(int count, List<String> tags) {

@@ -108,7 +108,12 @@ class ValuesEndpointIT {
 		assertThat(request("POST", "/notify.window.from", "{'value': '8', 'force': true}").statusCode()).isEqualTo(204);
 		assertThat(set("notify.window.to", "20").statusCode()).isEqualTo(204);
 		assertThat(settings().window()).isEqualTo(new Notifications.Window(8, 20));
-		assertThat(request("DELETE", "/notify.window.to", "").statusCode()).isEqualTo(204);
+		HttpResponse<String> refusal = request("DELETE", "/notify.window.to", "");
+		assertThat(refusal.statusCode()).isEqualTo(400);
+		assertThat(json(refusal).get("problem").asString()).contains("notify.window.to", "both ends", "?force=true");
+		assertThat(request("DELETE", "/notify.window.to?force=true", "").statusCode()).isEqualTo(204);
+		assertThat(request("DELETE", "/notify.window.from", "").statusCode()).isEqualTo(204);
+		assertThat(settings().window()).isNull();
 	}
 
 	@Test
@@ -144,7 +149,7 @@ class ValuesEndpointIT {
 	}
 
 	@Test
-	void aKeyMayHaveASlashOnWebFluxToo() {
+	void aKeyMayHaveASlashAndARemovalCanBeForcedOnWebFluxToo() {
 		try (ConfigurableApplicationContext reactive = TestNode.application(Notifications.class)
 			.web(WebApplicationType.REACTIVE)
 			.run("--server.port=0", "--server.address=127.0.0.1", Notifications.EXPOSED, Notifications.WRITABLE)) {
@@ -153,6 +158,13 @@ class ValuesEndpointIT {
 			assertThat(TestNode.cluster(reactive).values().get("eu/sms")).contains("off");
 			assertThat(Notifications.request(port, "DELETE", "/eu/sms", "").statusCode()).isEqualTo(204);
 			assertThat(TestNode.cluster(reactive).values().all()).isEmpty();
+
+			TestNode.cluster(reactive).values().put("notify.window.from", "8");
+			TestNode.cluster(reactive).values().put("notify.window.to", "20");
+			assertThat(Notifications.request(port, "DELETE", "/notify.window.to", "").statusCode()).isEqualTo(400);
+			assertThat(Notifications.request(port, "DELETE", "?key=notify.window.to&force=true", "").statusCode())
+				.isEqualTo(204);
+			assertThat(TestNode.cluster(reactive).values().all()).containsOnlyKeys("notify.window.from");
 		}
 	}
 
