@@ -134,10 +134,8 @@ final class JdbcSeeds implements SeedProvider {
 			return "the table gossip_seeds cannot be used: " + Formats.withRootCause(failure);
 		}
 		node().services()
-			.warn(WARNING,
-					"The table gossip_seeds does not exist, so instances cannot find each other. Create it with the"
-							+ " script classpath:io/gossip/boot/seeds/schema.sql or, unless you use Flyway, set"
-							+ " gossip.jdbc-seeds.initialize-schema=true.");
+			.warn(WARNING, "The table gossip_seeds does not exist, so instances cannot find each other. "
+					+ this.table.remedyIfMissing() + ".");
 		return "the table gossip_seeds does not exist";
 	}
 

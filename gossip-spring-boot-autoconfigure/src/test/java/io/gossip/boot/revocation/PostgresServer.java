@@ -6,8 +6,10 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -72,6 +74,31 @@ public final class PostgresServer implements AutoCloseable {
 			}
 			return isAnswering();
 		});
+	}
+
+	/** Saves the database with {@code pg_dump}, and then drops all its tables. */
+	public void dumpAndEmpty() throws SQLException {
+		client("pg_dump").arguments("--format=custom", "--file=" + this.folder.resolve("dump")).run();
+		try (Connection connection = dataSource().getConnection(); Statement statement = connection.createStatement()) {
+			statement
+				.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT USAGE ON SCHEMA public TO PUBLIC");
+		}
+	}
+
+	/**
+	 * Runs {@code pg_restore} on the last dump, and fails at its first error.
+	 * @param sections {@code pre-data} for the tables, {@code data} for their rows and
+	 * {@code post-data} for their keys, or none for all three
+	 */
+	public void restore(String... sections) {
+		client("pg_restore").arguments(Stream.of(sections).map("--section="::concat).toList())
+			.arguments("--exit-on-error", this.folder.resolve("dump").toString())
+			.run();
+	}
+
+	private ChildProcess.Command client(String program) {
+		return ChildProcess.command(program, "--host=127.0.0.1", "--port=" + this.port, "--username=test",
+				"--dbname=postgres");
 	}
 
 	private boolean isAnswering() {

@@ -82,6 +82,24 @@ class RevocationStoresIT {
 
 	@Test
 	@Tag("system")
+	void aTableWhoseRowsAreNotYetRestoredNeitherReinstatesAnybodyNorTakesAList() throws Exception {
+		RevocationList list = RevocationList.parse(1, "orders-1\n");
+		try (PostgresServer server = PostgresServer.start()) {
+			server.newStore().replace(RevocationList.NONE, list);
+			server.dumpAndEmpty();
+			server.restore("pre-data");
+			RevocationStore store = server.newStore();
+			assertThatExceptionOfType(SQLException.class).isThrownBy(store::read)
+				.withMessageContaining("no primary key");
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> store.replace(RevocationList.NONE, list));
+			server.restore("data");
+			assertThat(store.read()).isEqualTo(list);
+			server.restore("post-data");
+		}
+	}
+
+	@Test
+	@Tag("system")
 	void postgresKeepsTheContract() throws Exception {
 		try (PostgresServer server = PostgresServer.start()) {
 			DataSource source = server.dataSource();

@@ -4,12 +4,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 import io.gossip.boot.seeds.MariaDbServer;
+import io.gossip.spi.ValueStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 @Tag("system")
 class MariaDbValuesIT extends ValuesServerContract {
@@ -54,6 +63,18 @@ class MariaDbValuesIT extends ValuesServerContract {
 	@Override
 	List<String> unlocks() {
 		return List.of("ALTER USER app ACCOUNT UNLOCK", "GRANT ALL ON gossip_values TO app");
+	}
+
+	@Test
+	void aFirstDeploymentCreatesTheTableAfterItWasDeniedTheMissingOne() throws Exception {
+		execute("CREATE USER app");
+		execute("GRANT INSERT ON shop.* TO app");
+		ValueTable table = new ValueTable(new DriverManagerDataSource(url().replace("user=test", "user=app")), "shop",
+				true);
+		assertThatExceptionOfType(ValueStore.Refusal.class).isThrownBy(table::read).withMessageContaining("denied");
+		execute("GRANT ALL ON shop.* TO app");
+		table.update((_) -> new ValueStore.Merged(Map.of("sms", new byte[1]), Set.of()));
+		assertThat(rows()).isOne();
 	}
 
 }

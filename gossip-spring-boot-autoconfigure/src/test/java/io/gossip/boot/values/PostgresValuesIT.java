@@ -2,8 +2,10 @@ package io.gossip.boot.values;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -11,6 +13,7 @@ import javax.sql.DataSource;
 
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.revocation.PostgresServer;
+import io.gossip.spi.NodeStart;
 import io.gossip.spi.ValueStore;
 import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -139,6 +142,64 @@ class PostgresValuesIT extends ValuesServerContract {
 		execute("ALTER TABLE gossip_values ADD PRIMARY KEY (id)");
 		save(context, "push", "off");
 		assertThat(whenReady(start())).containsOnlyKeys("sms", "mail", "push");
+	}
+
+	@Test
+	void aTableThatHasVanishedIsLeftToTheRestoreEvenIfTheNodeIsRestarted() throws SQLException {
+		ConfigurableApplicationContext context = start();
+		save(context, "sms", "off");
+		server.dumpAndEmpty();
+		context.stop();
+		context.start();
+		assertThat(change(context, "mail", "off")).isNotNull();
+		awaitWarning(context, "Restore it");
+		assertThat(TestNode.relevantWarnings(context)).noneMatch((each) -> each.contains("initialize-schema=true"));
+
+		server.restore();
+		save(context, "push", "off");
+		assertThat(whenReady(start())).containsOnlyKeys("sms", "mail", "push");
+	}
+
+	@Test
+	void anInstanceThatStartsBeforeTheRowsAreRestoredHasNotReadTheTable() throws SQLException {
+		save(start(), "sms", "off");
+		stopAll();
+		server.dumpAndEmpty();
+		server.restore("pre-data");
+		ConfigurableApplicationContext context = start("--gossip.join.timeout=100ms");
+		NodeStart start = TestNode.node(context).services().start();
+		assertThat(start.unreadTable()).isNotNull();
+		awaitWarning(context, "no primary key");
+		assertThat(start.unreadTable().isDenied()).isFalse();
+
+		server.restore("data", "post-data");
+		start.retryValueTable();
+		TestNode.await("the read", () -> start.unreadTable() == null);
+		assertThat(values(context).get("sms")).contains("off");
+	}
+
+	@Test
+	void aComparisonLearnsThatAnEmptyTableWithoutAKeyLacksAllEntries() throws SQLException {
+		execute("CREATE TABLE gossip_values (cluster_name TEXT, id TEXT, entry TEXT, saved BIGINT)");
+		List<List<byte[]>> stored = new ArrayList<>();
+		ValueTable table = new ValueTable(new DriverManagerDataSource(url()), "shop", true);
+		assertThatIOException().isThrownBy(() -> table.update((entries) -> {
+			stored.add(entries);
+			return new ValueStore.Merged(Map.of("sms", new byte[1]), Set.of());
+		})).withMessageContaining("no primary key");
+		assertThat(stored).containsExactly(List.of());
+	}
+
+	@Test
+	void aTableWithRowsButNoKeyGivesItsFlagsAndTakesNoNewOne() throws SQLException {
+		save(start(), "sms", "off");
+		stopAll();
+		server.dumpAndEmpty();
+		server.restore("pre-data", "data");
+		ConfigurableApplicationContext context = start();
+		assertThat(whenReady(context)).isEqualTo(Map.of("sms", "off"));
+		TestNode.await("the attempt", () -> change(context, "mail", "off").contains("no primary key"));
+		assertThat(whenReady(start("--gossip.cluster=other"))).isEmpty();
 	}
 
 	@Test
