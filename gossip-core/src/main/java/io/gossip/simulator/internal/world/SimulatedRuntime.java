@@ -140,7 +140,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 	@Override
 	public boolean execute(Runnable task) {
 		if (!this.isClosed) {
-			executeInBackground(() -> step(task));
+			runSoon(() -> step(task));
 		}
 		return !this.isClosed;
 	}
@@ -159,6 +159,10 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	@Override
 	public void executeInBackground(Runnable task) {
+		runSoon(() -> this.world.threads().run(task));
+	}
+
+	private void runSoon(Runnable task) {
 		this.tasksRun++;
 		this.world.at(this.world.nowNanos(), () -> this.world.runOn(this.node, task));
 	}
@@ -166,7 +170,9 @@ final class SimulatedRuntime implements Scheduler, Transport {
 	@Override
 	public <T> T await(Future<T> future, Duration timeout)
 			throws InterruptedException, ExecutionException, TimeoutException {
-		this.world.runUntil(future::isDone, TimeUnit.NANOSECONDS.convert(timeout));
+		if (!this.world.threads().park(future, timeout)) {
+			this.world.runUntil(future::isDone, TimeUnit.NANOSECONDS.convert(timeout));
+		}
 		return future.get(0, TimeUnit.NANOSECONDS);
 	}
 

@@ -97,6 +97,9 @@ public final class World {
 	/** How many calls wait in {@link #runUntil}. */
 	private int waits;
 
+	private Threads threads = new Threads() {
+	};
+
 	private final LivelockGuard livelockGuard = new LivelockGuard();
 
 	private BiConsumer<Node, GossipMessage> messageListener = (node, message) -> {
@@ -162,6 +165,14 @@ public final class World {
 			throw (RuntimeException) failure;
 		}
 		return true;
+	}
+
+	public void setThreads(Threads threads) {
+		this.threads = threads;
+	}
+
+	Threads threads() {
+		return this.threads;
 	}
 
 	/** Processes events for a call that blocks, until it is done or the time is up. */
