@@ -16,9 +16,12 @@ record ValuesBeforeTraffic(NodeStarter starter,
 
 	@Override
 	public void onApplicationEvent(SpringApplicationEvent event) {
+		if (!this.starter.hasEnded()) {
+			// The event is that of a child context, which a bean has started.
+			return;
+		}
 		if (event instanceof ApplicationStartedEvent || event instanceof ApplicationReadyEvent) {
-			this.starter.awaitExpectedValues();
-			this.check.check();
+			this.check.beforeTraffic();
 		}
 		if (event instanceof ApplicationReadyEvent) {
 			this.starter.onReady();

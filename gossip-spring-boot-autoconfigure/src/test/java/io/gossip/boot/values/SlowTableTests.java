@@ -15,6 +15,7 @@ import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.NodePhase;
 import io.gossip.boot.TypedValues;
+import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.MissingRequirementException;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -225,6 +227,21 @@ class SlowTableTests {
 	}
 
 	@Test
+	void aChildContextThatABeanStartsDoesNotFailAHealthyStart() {
+		this.database.setURL(this.url);
+		assertThat(start(StartingAChild.class, null, DEPLOYED).values.get("charging")).contains("off");
+	}
+
+	@Test
+	void aRejoinDuringAnOutageDoesNotUndoTheReadOfTheTable() {
+		this.database.setURL(this.url);
+		Supplier<String> request = start(CreatedLazily.class, null, DEPLOYED);
+		this.database.setURL(DOWN);
+		this.contexts.getFirst().getBean(GossipLifecycle.class).rejoin();
+		assertThat(request.get()).isEqualTo("off");
+	}
+
+	@Test
 	void thirtyReplicasReadATableThatIsFiveSecondsLateWithoutTakingTurns() {
 		wakeUpAfter(5);
 		GossipNode seed = node(null);
@@ -384,6 +401,14 @@ class SlowTableTests {
 	}
 
 	record Billing(@DefaultValue("on") String charging) {
+	}
+
+	record StartingAChild(ClusterValues values, ConfigurableApplicationContext context) {
+
+		StartingAChild {
+			new SpringApplicationBuilder(WithoutFlags.class).parent(context).web(WebApplicationType.NONE).run();
+		}
+
 	}
 
 	static class FailingAfterAnInjection {
