@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.AnnotationIntrospector;
@@ -27,6 +28,7 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedConstructor;
 import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
@@ -88,9 +90,17 @@ final class SealedTypes {
 
 		};
 		JsonMapper.Builder builder = mapper.rebuild();
-		return builder.annotationIntrospector(AnnotationIntrospector.pair(builder.annotationIntrospector(), names))
-			.addHandler(new SiblingCheck(payload))
-			.build();
+		return builder.annotationIntrospector(new AnnotationIntrospectorPair(builder.annotationIntrospector(), names) {
+
+			/**
+			 * Unknown properties are ignored anyway, but SiblingCheck has to see them.
+			 */
+			@Override
+			public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated element) {
+				return super.findPropertyIgnoralByName(config, element).withoutIgnoreUnknown();
+			}
+
+		}).addHandler(new SiblingCheck()).build();
 	}
 
 	private void inspect(JsonMapper mapper, Class<?> payload) {

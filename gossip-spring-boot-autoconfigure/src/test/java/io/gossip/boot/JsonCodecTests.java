@@ -11,14 +11,21 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -27,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +51,11 @@ class JsonCodecTests {
 	private final Codec<Price> codec = JsonCodec.of(Price.class);
 
 	private Price decode(String json) {
-		return this.codec.decode(json.getBytes(StandardCharsets.UTF_8));
+		return decode(Price.class, json);
+	}
+
+	private static <T> T decode(Class<T> type, String json) {
+		return JsonCodec.of(type).decode(json.getBytes(StandardCharsets.UTF_8));
 	}
 
 	@Test
@@ -93,11 +105,67 @@ class JsonCodecTests {
 		assertThatRuntimeException().isThrownBy(() -> JsonCodec.of(Closed.class).decode(family.encode(placed)));
 		byte[] renamed = JsonCodec.of(Renamed.class).encode(new Renamed.One(1));
 		assertThatRuntimeException().isThrownBy(() -> JsonCodec.of(Renamed.Two.class).decode(renamed));
-		assertThat(decode("{\"@type\":\"price\",\"item\":\"tea\"}").item()).as("of no family").isEqualTo("tea");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Price.class, Placed.class, Order.class, Tolerant.class, Built.class })
+	void aSubtypeThatTheReceiverLacksIsUndecodable(Class<?> type) {
+		assertThatRuntimeException().isThrownBy(() -> decode(type, "{\"@type\":\"Refunded\",\"cents\":5}"))
+			.withMessageContainingAll("Refunded", type.getSimpleName());
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Placed.class, Tolerant.class, Built.class })
+	void aNestedObjectIsReadOnlyUnderItsOwnName(Class<?> type) {
+		String json = "[{\"@type\":\"%s\",\"cents\":5}]";
+		assertThat((Object[]) decode(type.arrayType(), json.formatted(type.getSimpleName()))).singleElement()
+			.hasFieldOrPropertyWithValue("cents", 5);
+		assertThatRuntimeException().isThrownBy(() -> decode(type.arrayType(), json.formatted("Refunded")))
+			.withMessageContaining("Refunded");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Person.class, Extensible.class, Typed.class, Map.class, JsonNode.class, Object.class })
+	void aPayloadThatWritesTheTypePropertyItselfReadsItAlsoFromANewerVersion(Class<?> type) {
+		for (String json : List.of("{\"@type\":\"person\",\"id\":1}", "{\"@type\":\"person\",\"id\":1,\"age\":2}")) {
+			assertThat(JsonMapper.shared().writeValueAsString(decode(type, json))).contains("\"@type\":\"person\"",
+					"\"id\":1");
+		}
 	}
 
 	@Test
-	void aTypePropertyThatNamesNoSiblingIsStillIgnored() {
+	void aPayloadCanIgnoreTheTypePropertyByName() {
+		assertThat(decode(Untyped.class, "{\"@type\":\"person\",\"id\":1}")).isEqualTo(new Untyped(1));
+	}
+
+	@Test
+	void finalFieldsArriveInTheJsonOfEarlierVersions() {
+		Order order = new Order();
+		order.getItems().add("tea");
+		assertThat(roundTrip(Order.class, order))
+			.isEqualTo("{\"id\":\"%s\",\"items\":[\"tea\"],\"traces\":[\"%s\"],\"version\":1}".formatted(order.getId(),
+					order.traces.getFirst()));
+		assertThat(roundTrip(Shipment.class, new Shipment(order))).startsWith("{\"order\":{");
+	}
+
+	@Test
+	void aFinalFieldThatTheClassDerivesCanBeMarkedReadOnly() {
+		assertThat(roundTrip(Derived.class, new Derived(3))).isEqualTo("{\"cents\":3,\"reason\":{},\"total\":6}");
+	}
+
+	@Test
+	void aFinalFieldThatCannotBeRestoredMakesTheMessageUndecodable() {
+		Codec<Basket> baskets = JsonCodec.of(Basket.class);
+		Basket basket = new Basket();
+		basket.items.add(() -> 3);
+		byte[] bytes = baskets.encode(basket);
+		assertThatRuntimeException().isThrownBy(() -> baskets.decode(bytes)).withMessageContaining("Priced");
+	}
+
+	@Test
+	void aSubtypeIsReadUnderTheNameThatAnAnnotationGivesIt() {
+		assertThat(JsonCodec.of(Listed.One.class).decode(JsonCodec.of(Listed.class).encode(new Listed.One(1))))
+			.isEqualTo(new Listed.One(1));
 		assertThat(roundTrip(Visible.class, new Visible.One(1))).contains("\"@type\":\"first\"");
 		byte[] bytes = JsonCodec.of(Renamed.class).encode(new Renamed.One(1));
 		assertThat(JsonCodec.of(Renamed.One.class).decode(bytes)).isEqualTo(new Renamed.One(1));
@@ -374,6 +442,124 @@ class JsonCodecTests {
 	}
 
 	record Cradle(List<Twins> twins) {
+	}
+
+	@JsonSubTypes(@JsonSubTypes.Type(value = Listed.One.class, name = "first"))
+	sealed interface Listed {
+
+		record One(int id) implements Listed {
+		}
+
+	}
+
+	@JsonIgnoreProperties(ignoreUnknown = true)
+	record Tolerant(int cents) {
+	}
+
+	@JsonIgnoreProperties("@type")
+	record Untyped(int id) {
+	}
+
+	/** Like a class with Lombok's {@code @Jacksonized}. */
+	@JsonDeserialize(builder = Built.Builder.class)
+	record Built(int cents) {
+
+		static final class Builder {
+
+			@JsonProperty
+			int cents;
+
+			Built build() {
+				return new Built(this.cents);
+			}
+
+		}
+
+	}
+
+	record Person(int id) {
+
+		@JsonProperty("@type")
+		String type() {
+			return "person";
+		}
+
+	}
+
+	record Extensible(int id) {
+
+		@JsonAnyGetter
+		Map<String, String> extensions() {
+			return Map.of("@type", "person");
+		}
+
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, visible = true)
+	@JsonTypeName("person")
+	record Typed(int id) {
+	}
+
+	static final class Order {
+
+		public final List<UUID> traces = List.of(UUID.randomUUID());
+
+		public final int version = 1;
+
+		private final UUID id = UUID.randomUUID();
+
+		private final List<String> items = new ArrayList<>();
+
+		public UUID getId() {
+			return this.id;
+		}
+
+		public List<String> getItems() {
+			return this.items;
+		}
+
+	}
+
+	static final class Shipment {
+
+		public final UUID id = UUID.randomUUID();
+
+		public final Order order;
+
+		@JsonCreator
+		Shipment(@JsonProperty("order") Order order) {
+			this.order = order;
+		}
+
+	}
+
+	static final class Derived {
+
+		public final int cents;
+
+		@JsonProperty(access = JsonProperty.Access.READ_ONLY)
+		public final Reason reason = new Automatic();
+
+		/** Like a field with Lombok's {@code @Getter(lazy = true)}. */
+		@JsonProperty(access = JsonProperty.Access.READ_ONLY)
+		private final AtomicReference<Object> total = new AtomicReference<>();
+
+		@JsonCreator
+		Derived(@JsonProperty("cents") int cents) {
+			this.cents = cents;
+		}
+
+		public long getTotal() {
+			this.total.compareAndSet(null, 2L * this.cents);
+			return (Long) Objects.requireNonNull(this.total.get());
+		}
+
+	}
+
+	static final class Basket {
+
+		public final List<Priced> items = new ArrayList<>();
+
 	}
 
 	record Due(OffsetDateTime time, ZonedDateTime zoned) {
