@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * <p>
  * The messages that one member publishes arrive in order and at most once. A subscriber
  * that misses some, or whose listeners fall behind, fetches them from the publisher's
- * history, which covers five minutes, 4 MB for each topic and 32 MB for all together. If
+ * history, which covers five minutes, 12 MB for each topic and 32 MB for all together. If
  * that is not possible, it gets a {@link MessagesMissed}, and should read the current
  * state from its source.
  *
@@ -38,11 +38,12 @@ public interface Topic<T> {
 	 * published, also if the node then leaves, unless it crashes or is halted.
 	 *
 	 * <p>
-	 * The method waits for no other member, unless its thread publishes in a tight loop
-	 * that is 128 KB ahead of 2 MB a second, where each message counts 100 bytes extra.
-	 * Such a call waits for a subscriber that is more than about 2 MB behind, but for at
-	 * most a second, after which that subscriber may lose messages. {@link #publishAsync}
-	 * never blocks.
+	 * The method waits for no other member, unless the call is part of a <em>burst</em>:
+	 * its thread is 128 KB ahead of 2 MB a second, or all other threads of the topic
+	 * together are 4 MB ahead of 8 MB a second, where each message counts 100 bytes
+	 * extra. Such calls wait in turn for a subscriber that is more than about 2 MB
+	 * behind. One that makes no progress for a second is left behind, and may lose
+	 * messages. {@link #publishAsync} never blocks.
 	 *
 	 * <p>
 	 * With up to 64 other members, each of them gets the message over TCP. In a larger
@@ -61,9 +62,9 @@ public interface Topic<T> {
 	 * same order as the other members. A call that is refused delivers nothing.
 	 *
 	 * <p>
-	 * Up to 4 MB of a topic's own messages wait for these subscribers, and a tight loop
-	 * waits for them as for another member. Beyond that, the messages are lost on this
-	 * node, whose subscribers get a {@link MessagesMissed}.
+	 * A burst waits for these subscribers as for another member. Messages for which this
+	 * node has no room cannot be fetched again, so its subscribers get a
+	 * {@link MessagesMissed} instead.
 	 * @throws IllegalArgumentException if the payload is too large
 	 * @throws IllegalStateException if the node has not joined, or has left
 	 */
@@ -71,9 +72,9 @@ public interface Topic<T> {
 
 	/**
 	 * Like {@link #publish}, but without blocking, and without regard for slow
-	 * subscribers. In a tight loop whose messages pile up, the stage completes up to 100
-	 * ms late, so that a caller which waits for it does not outrun those that are fast.
-	 * Up to 4 MB of a topic may wait for this node, where each message counts 400 bytes
+	 * subscribers. In a burst whose messages pile up, the stage completes up to 100 ms
+	 * late, so that a caller which waits for it does not outrun those that are fast. Up
+	 * to 4 MB of a topic may wait for this node, where each message counts 400 bytes
 	 * extra. Beyond that, the message is not sent and the stage fails with a
 	 * {@link GossipException.LimitReached}, so a bulk publisher must wait for earlier
 	 * stages.

@@ -293,9 +293,8 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-queued-broadcasts", 256, 4, 4096));
 
 	/**
-	 * Maximum number of messages of one topic that wait for slow listeners. Further ones
-	 * are fetched from the publisher later, or reported as missed if it no longer has
-	 * them.
+	 * Maximum number of messages that were sent to this member alone, and wait for the
+	 * slow listeners of one topic. The senders of further ones wait.
 	 */
 	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
 			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));

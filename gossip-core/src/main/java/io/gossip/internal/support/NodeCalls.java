@@ -45,12 +45,17 @@ public final class NodeCalls {
 
 	/** Runs a call and waits for its result, or throws a {@link GossipException}. */
 	public <T> T call(Call<T> call) {
+		return call(call, TIMEOUT);
+	}
+
+	/** Like {@link #call(Call)}, for a call that may take longer. */
+	public <T> T call(Call<T> call, Duration timeout) {
 		checkMayBlock();
 		try {
-			return await(submit(call), TIMEOUT);
+			return await(submit(call), timeout);
 		}
 		catch (TimeoutException ex) {
-			throw new GossipException("The node did not finish the call within " + TIMEOUT.toMillis()
+			throw new GossipException("The node did not finish the call within " + timeout.toMillis()
 					+ " ms, so it may or may not take effect", ex);
 		}
 	}
@@ -146,15 +151,7 @@ public final class NodeCalls {
 	 */
 	public <T> CompletableFuture<T> submit(Call<T> call) {
 		CompletableFuture<T> result = new CompletableFuture<>();
-		boolean isAccepted = this.scheduler.execute(() -> {
-			try {
-				call.run(result);
-			}
-			catch (RuntimeException | Error ex) {
-				result.completeExceptionally(ex);
-			}
-		});
-		if (!isAccepted) {
+		if (!this.scheduler.execute(() -> call.runOrFail(result))) {
 			result.completeExceptionally(ended());
 		}
 		return result;
@@ -201,6 +198,16 @@ public final class NodeCalls {
 
 		/** Does the work. An exception fails the result. */
 		void run(CompletableFuture<T> result);
+
+		/** Does the work, and hands an exception to the result instead of throwing it. */
+		default void runOrFail(CompletableFuture<T> result) {
+			try {
+				run(result);
+			}
+			catch (RuntimeException | Error ex) {
+				result.completeExceptionally(ex);
+			}
+		}
 
 		/** Returns a call that is complete when the work returns. */
 		static Call<Void> of(Runnable work) {

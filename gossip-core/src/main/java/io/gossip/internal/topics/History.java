@@ -10,7 +10,11 @@ import java.util.function.IntConsumer;
 /** The messages that this node has recently published on one topic. */
 final class History {
 
-	static final int MAX_BYTES = 4 << 20;
+	/**
+	 * A connection lets only 2 MB wait. This covers what many threads can publish during
+	 * a subscriber's stall of one second, before they count as a burst.
+	 */
+	static final int MAX_BYTES = 12 << 20;
 
 	static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 

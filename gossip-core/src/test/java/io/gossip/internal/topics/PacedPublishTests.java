@@ -250,7 +250,7 @@ class PacedPublishTests {
 			while (!all.isDone()) {
 				this.world.run(Duration.ofNanos(100_000));
 			}
-			assertThat(first + 64 - this.heard.get(1).size()).isLessThan(History.MAX_BYTES / 50_000);
+			assertThat(first + 64 - this.heard.get(1).size()).isLessThan((4 << 20) / 50_000);
 		}
 		this.world.run(SECOND);
 		assertThat(this.heard.get(1)).isEqualTo(numbers(1600));

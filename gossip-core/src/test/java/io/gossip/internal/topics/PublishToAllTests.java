@@ -136,18 +136,18 @@ class PublishToAllTests {
 	@Test
 	void aStuckLocalListenerDelaysNoRequestAndIsToldOnceOfWhatItHasLost() {
 		hang(true);
-		assertThat(publish(6000, Duration.ofMillis(1))).isZero();
+		assertThat(publish(24_000, Duration.ofMillis(1))).isZero();
 		int kept = (int) this.meters.get("gossip.topic.queued").tag("topic", "bids").gauge().value() - 1;
 		hang(false);
 		this.world.run(SECOND);
-		assertThat(kept).isBetween(4000, 4200);
-		assertThat(this.heard).containsExactly(numbers(kept), numbers(6000));
-		assertThat(lost()).isEqualTo(6000 - kept);
+		assertThat(kept).isBetween(20_000, 21_000);
+		assertThat(this.heard).containsExactly(numbers(kept), numbers(24_000));
+		assertThat(lost()).isEqualTo(24_000 - kept);
 		assertThat(this.missed).containsExactly(
 				new MessagesMissed("bids", MessagesMissed.Cause.LOST, this.world.node(0).cluster().localMember()));
 
 		hang(true);
-		publish(6000, Duration.ofMillis(1));
+		publish(24_000, Duration.ofMillis(1));
 		hang(false);
 		this.world.run(SECOND);
 		assertThat(this.heard.get(0)).as("the room is free again").hasSize(2 * kept);

@@ -29,7 +29,7 @@ class SharedLinkTests {
 	}
 
 	@Test
-	void anEvictionBesideADozenBurstsWaitsBehindOneStepOfEachAtMost() {
+	void anEvictionBesideADozenBurstsWaitsBehindOneWindowOfEachAtMost() {
 		List<Duration> delays = new ArrayList<>();
 		evictions(1).subscribe((sent) -> delays.add(this.world.now().minus(Duration.parse(sent.payload()))));
 		List<Topic<byte[]>> topics = IntStream.range(0, 12)
@@ -46,7 +46,7 @@ class SharedLinkTests {
 		this.world.run(Duration.ofSeconds(10));
 		assertThat(delays).hasSize(21);
 		assertThat(delays.stream().sorted().toList().get(10))
-			.isLessThan(Duration.ofSeconds(12L * Pace.STEP_BYTES).dividedBy(BYTES_PER_SECOND));
+			.isLessThan(Duration.ofSeconds(12L * Pace.MIN_WINDOW_BYTES).dividedBy(BYTES_PER_SECOND));
 	}
 
 }

@@ -69,7 +69,7 @@ class SteadyPublishTests {
 		this.sick.gossipNode().services().start().setEventsHeld(isHeld);
 	}
 
-	/** Lets the sick member take its queue of 1,000 messages every 900 ms. */
+	/** Lets the sick member take its whole queue every 900 ms. */
 	private void slowDown() {
 		AtomicBoolean isHeld = new AtomicBoolean();
 		topics(this.sick, 1).getFirst().subscribe((_) -> {
@@ -131,7 +131,7 @@ class SteadyPublishTests {
 		slowDown();
 		Topic<byte[]> topic = topics(this.world.node(0), 1).getFirst();
 		try (CapturedLog log = new CapturedLog()) {
-			assertThat(timeOf(() -> IntStream.range(0, 20_000).forEach((_) -> topic.publish(new byte[300]))))
+			assertThat(timeOf(() -> IntStream.range(0, 50_000).forEach((_) -> topic.publish(new byte[300]))))
 				.isGreaterThan(Duration.ofSeconds(5));
 			assertThat(log.linesWith("has waited")).singleElement()
 				.asString()

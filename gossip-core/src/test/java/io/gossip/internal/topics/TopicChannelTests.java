@@ -28,10 +28,11 @@ class TopicChannelTests {
 	void theBytesThatAListenerHasTakenMakeRoomAgain() {
 		this.channel.subscribe((message) -> {
 		});
-		this.channel.deliver(Member.of("orders-1", "10.0.0.7:7946"), new byte[16 << 20]);
-		assertThat(this.channel.hasRoom()).isFalse();
+		Member publisher = Member.of("orders-1", "10.0.0.7:7946");
+		this.channel.deliver(publisher, new byte[2 << 20]);
+		assertThat(this.channel.hasRoom(publisher)).isFalse();
 		this.time.runDue();
-		assertThat(this.channel.hasRoom()).isTrue();
+		assertThat(this.channel.hasRoom(publisher)).isTrue();
 	}
 
 	@Test

@@ -19,6 +19,7 @@ import io.gossip.internal.counters.Counters;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.spi.NodeStart;
 import io.gossip.testing.PinnedSeeds;
 import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
@@ -317,7 +318,7 @@ class TopicDeliveryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "30000, false", "10000, true" })
+	@CsvSource({ "30000, false", "30000, true" })
 	void whatASlowListenerLosesIsCountedAndCausesAWarning(int count, boolean publisherLeaves) {
 		start(3, 0);
 		topic(0).subscribe((message) -> {
@@ -416,15 +417,19 @@ class TopicDeliveryTests {
 	@Test
 	void theReserveForLeavingPublishersIsBounded() {
 		start(4, 0);
-		topic(0).subscribe((message) -> block((this.heard.size() == 1) ? 40 : 0));
+		NodeStart subscriber = this.world.node(0).gossipNode().services().start();
+		subscriber.setEventsHeld(true);
 		for (int node = 1; node <= 3; node++) {
 			for (String number : numbers(320)) {
 				publishUnpaced(node, number + " ".repeat(60_000));
 			}
+			run(1);
 			this.world.node(node).leave();
 		}
-		run(60);
-		assertThat(this.heard).as("20 MB of messages").hasSizeBetween(320, 352);
+		run(40);
+		subscriber.setEventsHeld(false);
+		run(20);
+		assertThat(this.heard).as("the 40 MB of the budget").hasSizeBetween(500, 700);
 		assertThat(this.missed).isNotEmpty();
 	}
 

@@ -1,11 +1,14 @@
 package io.gossip.internal.topics;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.gossip.Codec;
@@ -34,30 +37,52 @@ class WideBurstIT {
 		return IntStream.range(0, count).mapToObj((i) -> node.cluster().topic("t" + i, Codec.bytes())).toList();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "200, 1, 250", "32, 32, 1500", "1, 256, 100000" })
-	void aSubscriberThatKeepsUpLosesNothing(int threads, int topicCount, int kilobytesEach) {
+	private void assertThatNothingIsLost(int topicCount, int total, Duration listenerTime,
+			Consumer<List<Topic<byte[]>>> burst) {
 		GossipNode subscriber = this.nodes.started(TestNodes.patient("shop", "subscriber"));
 		GossipNode publisher = this.nodes.started(TestNodes.patient("shop", "publisher"), subscriber);
 		Eventually.eventually("one view", () -> TestNodes.isOneView(subscriber, publisher));
 		AtomicInteger heard = new AtomicInteger();
 		List<MessagesMissed> missed = new CopyOnWriteArrayList<>();
 		for (Topic<byte[]> topic : topics(subscriber, topicCount)) {
-			topic.subscribe((_) -> heard.incrementAndGet());
+			topic.subscribe((_) -> {
+				heard.incrementAndGet();
+				LockSupport.parkNanos(listenerTime.toNanos());
+			});
 			topic.onMissed(missed::add);
 		}
-		List<Topic<byte[]>> topics = topics(publisher, topicCount);
-		Phaser start = new Phaser(threads);
-		try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
-			IntStream.range(0, threads).forEach((thread) -> pool.execute(() -> {
-				start.arriveAndAwaitAdvance();
-				for (int i = 0; i < kilobytesEach; i++) {
-					topics.get((thread + ((threads == 1) ? i : 0)) % topicCount).publish(new byte[1000]);
-				}
-			}));
-		}
-		Eventually.eventually("all messages", () -> heard.get() == threads * kilobytesEach || !missed.isEmpty());
+		burst.accept(topics(publisher, topicCount));
+		Eventually.eventually("all messages", () -> heard.get() == total || !missed.isEmpty());
 		assertThat(missed).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "200, 1, 250", "32, 32, 1500", "1, 256, 100000" })
+	void aSubscriberThatKeepsUpLosesNothing(int threads, int topicCount, int kilobytesEach) {
+		assertThatNothingIsLost(topicCount, threads * kilobytesEach, Duration.ZERO, (topics) -> {
+			Phaser start = new Phaser(threads);
+			try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+				IntStream.range(0, threads).forEach((thread) -> pool.execute(() -> {
+					start.arriveAndAwaitAdvance();
+					for (int i = 0; i < kilobytesEach; i++) {
+						topics.get((thread + ((threads == 1) ? i : 0)) % topicCount).publish(new byte[1000]);
+					}
+				}));
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10000, 1, 1, 10000, 0", "10000, 1, 3, 1000, 0", "12, 12, 15000, 200, 2" })
+	void virtualThreadsLoseNothingToListenersThatWork(int threads, int topicCount, int countEach, int bytes,
+			int listenerMillis) {
+		assertThatNothingIsLost(topicCount, threads * countEach, Duration.ofMillis(listenerMillis), (topics) -> {
+			try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
+				IntStream.range(0, threads)
+					.forEach((thread) -> pool.execute(() -> IntStream.range(0, countEach)
+						.forEach((_) -> topics.get(thread % topicCount).publish(new byte[bytes]))));
+			}
+		});
 	}
 
 }
