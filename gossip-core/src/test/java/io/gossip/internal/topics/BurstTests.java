@@ -30,6 +30,18 @@ class BurstTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void loopsOfSmallMessagesOnTwelveTopicsLoseNothingToSlowListeners() {
+		Traffic traffic = new Traffic(2, 1);
+		for (int topic = 0; topic < 12; topic++) {
+			traffic.listen(1, topic, ofMillis(2));
+			traffic.loop(ZERO, traffic.flow(0, topic, 200), 12_000);
+		}
+		traffic.finish();
+		traffic.assertThatNothingIsLost();
+	}
+
+	@Test
 	void aLoopLosesNothingWhileStuckTopicsSpendTheBudget() {
 		Traffic traffic = new Traffic(2, 1);
 		traffic.listen(1, 0, ofMillis(2));

@@ -1,13 +1,11 @@
 package io.gossip.internal.topics;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -37,18 +35,14 @@ class WideBurstIT {
 		return IntStream.range(0, count).mapToObj((i) -> node.cluster().topic("t" + i, Codec.bytes())).toList();
 	}
 
-	private void assertThatNothingIsLost(int topicCount, int total, Duration listenerTime,
-			Consumer<List<Topic<byte[]>>> burst) {
+	private void assertThatNothingIsLost(int topicCount, int total, Consumer<List<Topic<byte[]>>> burst) {
 		GossipNode subscriber = this.nodes.started(TestNodes.patient("shop", "subscriber"));
 		GossipNode publisher = this.nodes.started(TestNodes.patient("shop", "publisher"), subscriber);
 		Eventually.eventually("one view", () -> TestNodes.isOneView(subscriber, publisher));
 		AtomicInteger heard = new AtomicInteger();
 		List<MessagesMissed> missed = new CopyOnWriteArrayList<>();
 		for (Topic<byte[]> topic : topics(subscriber, topicCount)) {
-			topic.subscribe((_) -> {
-				heard.incrementAndGet();
-				LockSupport.parkNanos(listenerTime.toNanos());
-			});
+			topic.subscribe((_) -> heard.incrementAndGet());
 			topic.onMissed(missed::add);
 		}
 		burst.accept(topics(publisher, topicCount));
@@ -59,7 +53,7 @@ class WideBurstIT {
 	@ParameterizedTest
 	@CsvSource({ "200, 1, 250", "32, 32, 1500", "1, 256, 100000" })
 	void aSubscriberThatKeepsUpLosesNothing(int threads, int topicCount, int kilobytesEach) {
-		assertThatNothingIsLost(topicCount, threads * kilobytesEach, Duration.ZERO, (topics) -> {
+		assertThatNothingIsLost(topicCount, threads * kilobytesEach, (topics) -> {
 			Phaser start = new Phaser(threads);
 			try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
 				IntStream.range(0, threads).forEach((thread) -> pool.execute(() -> {
@@ -73,14 +67,13 @@ class WideBurstIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "10000, 1, 1, 10000, 0", "10000, 1, 3, 1000, 0", "12, 12, 15000, 200, 2" })
-	void virtualThreadsLoseNothingToListenersThatWork(int threads, int topicCount, int countEach, int bytes,
-			int listenerMillis) {
-		assertThatNothingIsLost(topicCount, threads * countEach, Duration.ofMillis(listenerMillis), (topics) -> {
+	@CsvSource({ "1, 10000", "3, 1000" })
+	void tenThousandVirtualThreadsLoseNothing(int countEach, int bytes) {
+		assertThatNothingIsLost(1, 10_000 * countEach, (topics) -> {
 			try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
-				IntStream.range(0, threads)
-					.forEach((thread) -> pool.execute(() -> IntStream.range(0, countEach)
-						.forEach((_) -> topics.get(thread % topicCount).publish(new byte[bytes]))));
+				IntStream.range(0, 10_000)
+					.forEach((_) -> pool.execute(() -> IntStream.range(0, countEach)
+						.forEach((_) -> topics.getFirst().publish(new byte[bytes]))));
 			}
 		});
 	}
