@@ -26,16 +26,33 @@ public final class KeyOwner {
 	 * metadata tells, and regardless of any handover.
 	 */
 	public static Optional<Member> of(ClusterView view, String service, String key) {
-		return among(view.membersOf(Objects.requireNonNull(Names.normalizeService(service), "service"))
+		return among(candidatesOf(view, service), Key.of(key).name());
+	}
+
+	static List<Member> candidatesOf(ClusterView view, String service) {
+		return view.membersOf(Objects.requireNonNull(Names.normalizeService(service), "service"))
 			.stream()
 			.map(MemberStatus::member)
 			.filter((member) -> view.isAvailable(member) && Role.of(member) == Role.KEYS)
-			.toList(), Key.of(key).name());
+			.toList();
 	}
 
-	/** Returns the candidate with the highest score. */
+	/**
+	 * Returns the candidate with the highest score. Only equal identities have equal
+	 * scores, because {@link #mix} is a permutation.
+	 */
 	public static Optional<Member> among(List<Member> candidates, String key) {
-		return candidates.stream().max(ranking(key));
+		long hash = hash(key);
+		Member best = null;
+		long bestScore = Long.MIN_VALUE;
+		for (Member candidate : candidates) {
+			long score = score(hash, candidate.id().value());
+			if (best == null || score > bestScore) {
+				best = candidate;
+				bestScore = score;
+			}
+		}
+		return Optional.ofNullable(best);
 	}
 
 	/** Orders members by their score for a key. The lower identity wins a tie. */
