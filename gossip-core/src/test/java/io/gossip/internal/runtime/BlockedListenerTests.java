@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
+import io.gossip.Topic;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Threads;
 import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -85,6 +88,26 @@ class BlockedListenerTests {
 		this.other.values().put("first", "on");
 		this.hosts.until("the listener returns", () -> !this.logged.isEmpty());
 		assertThat(this.logged).containsExactly(1);
+	}
+
+	@Test
+	void aListenerThatStillWaitsForABackgroundThreadCausesNoWarning() {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(1).build();
+		Topic<String> topic = world.node(0).cluster().topic("news", Codec.string());
+		topic.subscribe((message) -> this.shown.add(message.payload()));
+		world.startAll();
+		world.run(Duration.ofSeconds(5));
+		world.world().setThreads(new Threads() {
+			@Override
+			public void run(Runnable task) {
+				world.after(Duration.ofSeconds(15), task);
+			}
+		});
+		topic.publishToAll("first");
+		topic.publishToAll("second");
+		world.run(Duration.ofSeconds(20));
+		assertThat(this.shown).containsExactly("first", "second");
+		assertThat(this.log.linesWith(WARNING)).isEmpty();
 	}
 
 	@ParameterizedTest
