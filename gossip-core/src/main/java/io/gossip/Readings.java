@@ -71,6 +71,8 @@ public final class Readings {
 
 	/**
 	 * Returns the sum over the whole service, which is an estimate in a large cluster.
+	 * The readings are from different moments, so work that is moving between instances
+	 * can count twice or not at all.
 	 */
 	public double sum() {
 		return this.readings.stream().mapToDouble(Reading::value).sum() + this.unsampled * sampleMean();

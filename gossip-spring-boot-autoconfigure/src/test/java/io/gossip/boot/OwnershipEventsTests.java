@@ -2,6 +2,7 @@ package io.gossip.boot;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.gossip.GossipCluster;
@@ -13,12 +14,22 @@ import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.internal.ownership.KeyOwner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.tuple;
 
 class OwnershipEventsTests {
@@ -65,12 +76,69 @@ class OwnershipEventsTests {
 		assertThat(direct).extracting(OwnerChanged::isLocal).containsExactly(true, false);
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { InAConstructor.class, InARunner.class, WhenReady.class })
+	@ExtendWith(OutputCaptureExtension.class)
+	void runIfOwnerOnTheStartingThreadRunsNothingAndWarnsOnce(Class<?> application, CapturedOutput output) {
+		this.applications.start(application);
+		assertThat(output.getAll()).containsOnlyOnce("runIfOwner has skipped key 'seed-data'")
+			.contains("Ownership.watch");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aLoopOnAnotherThreadThatBeginsDuringTheStartCausesNoWarning(CapturedOutput output) {
+		this.applications.start(OnAnotherThread.class);
+		assertThat(output.getAll()).doesNotContain("runIfOwner");
+	}
+
+	private static void tryTwice(Ownership ownership) {
+		for (int i = 0; i < 2; i++) {
+			assertThat(ownership.runIfOwner("seed-data", () -> fail("ran"))).isFalse();
+		}
+	}
+
 	private static String keyOf(GossipCluster cluster, Member owner) {
 		return IntStream.range(0, 100)
 			.mapToObj((i) -> "key-" + i)
 			.filter((key) -> KeyOwner.of(cluster.view(), "application", key).orElseThrow().equals(owner))
 			.findFirst()
 			.orElseThrow();
+	}
+
+	record InAConstructor(Ownership ownership) {
+
+		InAConstructor {
+			tryTwice(ownership);
+		}
+
+	}
+
+	record InARunner(Ownership ownership) implements ApplicationRunner {
+
+		@Override
+		public void run(ApplicationArguments arguments) {
+			tryTwice(this.ownership);
+		}
+
+	}
+
+	record WhenReady(Ownership ownership) implements ApplicationListener<ApplicationReadyEvent> {
+
+		@Override
+		public void onApplicationEvent(ApplicationReadyEvent event) {
+			tryTwice(this.ownership);
+		}
+
+	}
+
+	record OnAnotherThread(Ownership ownership) implements ApplicationRunner {
+
+		@Override
+		public void run(ApplicationArguments arguments) {
+			CompletableFuture.runAsync(() -> tryTwice(this.ownership), Thread::startVirtualThread).join();
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

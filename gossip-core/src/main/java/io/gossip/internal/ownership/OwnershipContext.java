@@ -1,6 +1,7 @@
 package io.gossip.internal.ownership;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
@@ -38,8 +39,8 @@ public record OwnershipContext(GossipConfig config, Scheduler scheduler, Warning
 
 	/** Creates the parts that only ownership needs. */
 	public static OwnershipContext of(GossipConfig config, Scheduler scheduler, Callbacks callbacks, Warnings warnings,
-			Counters counters, Supplier<ClusterView> view, NodeCalls calls, Topic<String> requestTopic,
-			JobPauses.Store store) {
+			Counters counters, Supplier<ClusterView> view, BooleanSupplier isUnready, NodeCalls calls,
+			Topic<String> requestTopic, JobPauses.Store store) {
 		RunningWork work = new RunningWork(scheduler);
 		JobDeclarations jobs = new JobDeclarations(scheduler, callbacks, counters, work::changed);
 		JobOwners owners = new JobPlacements(work);
@@ -47,7 +48,7 @@ public record OwnershipContext(GossipConfig config, Scheduler scheduler, Warning
 		JobOverview overview = new JobOverview(scheduler, owners, jobs, pauses);
 		JobRequests requests = new JobRequests(counters, overview, requestTopic);
 		return new OwnershipContext(config, scheduler, warnings, counters, work,
-				new NodeOwnership(scheduler, callbacks, work, view), jobs, requests, overview,
+				new NodeOwnership(scheduler, callbacks, work, view, isUnready), jobs, requests, overview,
 				new NodeJobs(jobs, calls, requests, pauses, null));
 	}
 

@@ -20,6 +20,7 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -117,12 +118,14 @@ public final class NodeRuntime {
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
 		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
 		NodeValues values = new NodeValues(scheduler, this.calls, callbacks, adapter);
+		NodeMetadata metadata = new NodeMetadata(config);
 		this.components = new NodeComponents(config, scheduler, seeds, valueSites, engines, counters, warnings,
-				callbacks, this.calls, new NodeMetadata(config),
-				new AtomicReference<>(RefusedCertificates.of(Set.of())), new SuspicionRate(scheduler::nanoTime), events,
-				topics, new Sentinels(config, scheduler, this.cluster, topics), values,
+				callbacks, this.calls, metadata, new AtomicReference<>(RefusedCertificates.of(Set.of())),
+				new SuspicionRate(scheduler::nanoTime), events, topics,
+				new Sentinels(config, scheduler, this.cluster, topics), values,
 				new NodeGauges(config, scheduler, callbacks, adapter),
-				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view, this.calls,
+				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view,
+						() -> metadata.library.current().containsKey(ServiceMetadata.NOT_READY), this.calls,
 						topics.reserved("jobs", Codec.string(), (member) -> false),
 						new JobPauses.Store(values.pauses(), values::changePause)));
 	}

@@ -66,7 +66,7 @@ class RoutingBenchmark {
 			.map((member) -> new MemberStatus(member, MemberState.ALIVE, 1))
 			.toArray(MemberStatus[]::new));
 		return new NodeOwnership(scheduler, new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), work,
-				() -> view);
+				() -> view, () -> false);
 	}
 
 	/** Returns the median time of a call, and what it allocates in the last round. */
