@@ -64,8 +64,9 @@ final class FairQueue {
 		if (backlog == null) {
 			return true;
 		}
-		backlog.limit = Math.max(Math.min(this.budget.freeBytes() / this.backlogs.size(), MAX_BACKLOG_BYTES),
-				Math.min(backlog.limit, backlog.bytes + MessageBudget.MIN_FREE_BYTES));
+		int count = this.backlogs.size();
+		backlog.limit = Math.max(Math.min(this.budget.freeBytes() / count, MAX_BACKLOG_BYTES),
+				Math.min(backlog.limit, backlog.bytes + MessageBudget.MIN_FREE_BYTES / count));
 		backlog.wasFull |= backlog.bytes > backlog.limit;
 		return backlog.bytes <= backlog.limit;
 	}

@@ -122,6 +122,26 @@ class BurstTests {
 	}
 
 	@Test
+	void aListenerThatCrawlsHoldsUpACrowdOfRequestsOnlyBriefly() {
+		Traffic traffic = new Traffic(2, 1);
+		traffic.listen(1, 0, ofMillis(400));
+		Traffic.Flow flow = traffic.flow(0, 0, 10_000);
+		traffic.requests(ZERO, flow, 600, ZERO);
+		traffic.finish();
+		assertThat(flow.longestCall).isBetween(ofMillis(900), ofSeconds(2));
+	}
+
+	@Test
+	void sendGoesOnBehindTheBacklogOfALoop() {
+		Traffic traffic = new Traffic(2, 1);
+		traffic.listen(1, 0, ofMillis(2));
+		traffic.loop(ZERO, traffic.flow(0, 0, 200), 9000);
+		traffic.send(ofMillis(100), 0, 1, 0, 1500);
+		traffic.finish();
+		assertThat(traffic.heard(1, 0)).isEqualTo(10_500);
+	}
+
+	@Test
 	void aCallThatWaitsForItsTurnFailsAtALeaveAndIsNotPublished() {
 		Traffic traffic = new Traffic(2, 1);
 		traffic.listen(1, 0, ofMillis(10));

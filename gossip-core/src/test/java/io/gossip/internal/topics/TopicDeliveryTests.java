@@ -308,17 +308,18 @@ class TopicDeliveryTests {
 		Cut cut = this.world.isolate(this.world.node(0));
 		run(60);
 		this.missed.clear();
-		numbers(400).forEach((number) -> topic(1).publish(number + " ".repeat(16 * 1024)));
+		numbers(1000).forEach((number) -> topic(1).publish(number + " ".repeat(16 * 1024)));
 		cut.heal();
 		run(30);
 		assertThat(this.missed).filteredOn((each) -> each.cause() != MessagesMissed.Cause.PARTITION)
 			.containsExactly(new MessagesMissed("prices", MessagesMissed.Cause.LOST, member(1)));
-		assertThat(this.heard).hasSizeBetween(250, 256).isEqualTo(numbers(400).subList(400 - this.heard.size(), 400));
-		assertThat(lost()).isEqualTo(400 - this.heard.size());
+		assertThat(this.heard).hasSizeBetween(756, 768)
+			.isEqualTo(numbers(1000).subList(1000 - this.heard.size(), 1000));
+		assertThat(lost()).isEqualTo(1000 - this.heard.size());
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "30000, false", "30000, true" })
+	@CsvSource({ "40000, false", "30000, true" })
 	void whatASlowListenerLosesIsCountedAndCausesAWarning(int count, boolean publisherLeaves) {
 		start(3, 0);
 		topic(0).subscribe((message) -> {

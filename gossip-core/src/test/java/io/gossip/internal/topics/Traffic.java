@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 import io.gossip.Codec;
+import io.gossip.Member;
 import io.gossip.Topic;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
@@ -109,6 +111,14 @@ final class Traffic {
 		});
 	}
 
+	/** Lets one thread send to one member without a break. */
+	void send(Duration delay, int node, int receiver, int topic, int count) {
+		Member member = this.world.node(receiver).cluster().localMember();
+		byte[] payload = ByteBuffer.allocate(8).putInt(-1).putInt(-1).array();
+		this.threads.start(delay,
+				() -> IntStream.range(0, count).forEach((_) -> topic(node, topic).send(member, payload)));
+	}
+
 	/** Publishes each message on a new thread. */
 	void requests(Duration delay, Flow flow, int count, Duration gap) {
 		for (int i = 0; i < count; i++) {
@@ -141,7 +151,7 @@ final class Traffic {
 
 	void assertThatTheBudgetIsFree(int node) {
 		assertThat(topic(node, 0)).extracting("channel.budget", InstanceOfAssertFactories.type(MessageBudget.class))
-			.returns(0L, MessageBudget::usedBytes);
+			.returns((long) MessageBudget.MAX_BYTES, MessageBudget::freeBytes);
 	}
 
 	private int publishedFor(int node, int topic) {
