@@ -4,7 +4,6 @@ import io.gossip.revocation.Revocations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.ReadinessState;
 
@@ -21,13 +20,11 @@ class RevocableAvailability extends ApplicationAvailabilityBean {
 		this.revocations = revocations;
 	}
 
+	/** The last event stays the application's, because no event ends this refusal. */
 	@Override
-	@SuppressWarnings("unchecked")
-	public <S extends AvailabilityState> @Nullable AvailabilityChangeEvent<S> getLastChangeEvent(Class<S> stateType) {
+	public <S extends AvailabilityState> @Nullable S getState(Class<S> stateType) {
 		return (stateType == ReadinessState.class && this.revocations.isRefusing())
-				? (AvailabilityChangeEvent<S>) new AvailabilityChangeEvent<>(this.revocations,
-						ReadinessState.REFUSING_TRAFFIC)
-				: super.getLastChangeEvent(stateType);
+				? stateType.cast(ReadinessState.REFUSING_TRAFFIC) : super.getState(stateType);
 	}
 
 }
