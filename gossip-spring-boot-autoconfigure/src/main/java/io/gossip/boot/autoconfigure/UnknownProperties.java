@@ -27,13 +27,15 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.boot.origin.Origin;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ObjectUtils;
 
 /**
  * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed} or the
- * environment variable {@code GOSSIP_SEED}, which Spring Boot would ignore silently. Each
- * warning suggests the property that was probably meant.
+ * environment variable {@code GOSSIP_SEED}, which Spring Boot would ignore silently, as
+ * it does a variable in a file. Each warning suggests the property that was probably
+ * meant.
  */
 final class UnknownProperties {
 
@@ -91,9 +93,21 @@ final class UnknownProperties {
 					.filter((name) -> known.stream().noneMatch((each) -> each.accepts(name, isVariable)))
 					.flatMap((name) -> Stream.ofNullable(source.getConfigurationProperty(name)))
 					.filter((unknown) -> !(isVariable && isServiceLink(unknown)) && !isEmptyGroup(unknown, known))
-					.filter((unknown) -> !isUsedInPlaceholder(unknown.getName(), environment))
+					.filter((unknown) -> !isUsedInPlaceholder(unknown.getName().toString(), environment))
 					.forEach((unknown) -> found.computeIfAbsent(unknown.getName().toString(),
 							(name) -> isVariable ? variableWarning(unknown, known) : propertyWarning(unknown, known)));
+			}
+		}
+		for (PropertySource<?> source : environment.getPropertySources()) {
+			if (source instanceof EnumerablePropertySource<?> enumerable) {
+				for (String name : enumerable.getPropertyNames()) {
+					findPropertyOfVariable(name, known)
+						.filter((_) -> !isVariable(name, environment) && !isUsedInPlaceholder(name, environment))
+						.ifPresent((meant) -> found.putIfAbsent(name,
+								name + " (" + source.getName()
+										+ ") has no effect, because only an environment variable can have this form."
+										+ " Write it as '" + meant + "'."));
+				}
 			}
 		}
 		this.warnings = List.copyOf(found.values());
@@ -122,6 +136,25 @@ final class UnknownProperties {
 			.orElse(null);
 	}
 
+	/** Returns the property that a name would set as an environment variable. */
+	private static Optional<String> findPropertyOfVariable(String name, List<Known> known) {
+		String lowerCase = name.toLowerCase(Locale.ROOT);
+		// The first name in a file may begin with a byte order mark.
+		if (!lowerCase.matches("\\W*gossip_.*")) {
+			return Optional.empty();
+		}
+		return known.stream()
+			.map((each) -> each.suggestionFor(lowerCase.replace('_', '.')))
+			.filter((property) -> uniform(name).matches(uniform(property) + "\\d*"))
+			.findFirst();
+	}
+
+	private static boolean isVariable(String name, ConfigurableEnvironment environment) {
+		return environment.getPropertySources()
+			.stream()
+			.anyMatch((source) -> source instanceof SystemEnvironmentPropertySource && source.containsProperty(name));
+	}
+
 	/** YAML turns a group whose entries are commented out into an empty property. */
 	private static boolean isEmptyGroup(ConfigurationProperty property, List<Known> known) {
 		return ObjectUtils.isEmpty(property.getValue())
@@ -138,13 +171,13 @@ final class UnknownProperties {
 				+ " does not exist and has no effect." + ((meant != null) ? " Did you mean '" + meant + "'?" : "");
 	}
 
-	private static boolean isUsedInPlaceholder(ConfigurationPropertyName name, ConfigurableEnvironment environment) {
+	private static boolean isUsedInPlaceholder(String name, ConfigurableEnvironment environment) {
 		return environment.getPropertySources()
 			.stream()
 			.flatMap((source) -> (source instanceof EnumerablePropertySource<?> enumerable)
 					? Stream.of(enumerable.getPropertyNames()).map(source::getProperty) : Stream.empty())
 			.flatMap((value) -> (value instanceof String text) ? PropertyCheck.placeholdersIn(text) : Stream.empty())
-			.anyMatch((used) -> uniform(used).equals(uniform(name.toString())));
+			.anyMatch((used) -> uniform(used).equals(uniform(name)));
 	}
 
 	/**
