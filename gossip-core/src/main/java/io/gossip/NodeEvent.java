@@ -12,6 +12,10 @@ public sealed interface NodeEvent extends ClusterEvent {
 	 * This node has entered a new phase of its lifecycle. An application that builds its
 	 * own set of members from {@link MemberEvent}s should clear it at
 	 * {@link NodePhase#JOINING}, which is the first phase after every start.
+	 *
+	 * <p>
+	 * A closing Spring context publishes no such event, because its beans are destroyed
+	 * before the node leaves. Clean up in a {@code @PreDestroy} method instead.
 	 */
 	final class PhaseChanged implements NodeEvent {
 

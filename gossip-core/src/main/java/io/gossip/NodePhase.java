@@ -2,7 +2,8 @@ package io.gossip;
 
 /**
  * The phases of a node's lifecycle. Each transition is reported as a
- * {@link NodeEvent.PhaseChanged} event.
+ * {@link NodeEvent.PhaseChanged} event, except to the event listeners of a Spring context
+ * that is closing.
  */
 public enum NodePhase {
 

@@ -8,10 +8,14 @@ import java.util.function.Consumer;
 import io.gossip.ClusterValues;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
 import io.gossip.Topic;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.node.GossipNode;
+import jakarta.annotation.PreDestroy;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +54,18 @@ class BeanDestructionIT {
 		}
 	}
 
+	@Test
+	void aClosingContextPublishesNoPhaseButCallsPreDestroyBeforeTheNodeLeaves() {
+		Phases phases;
+		try (ConfigurableApplicationContext context = TestNode.run(Phases.class)) {
+			phases = context.getBean(Phases.class);
+			TestNode.await("the join", () -> phases.heard.contains(NodePhase.JOINED));
+		}
+		assertThat(phases.node.phase()).isEqualTo(NodePhase.STOPPED);
+		assertThat(phases.heard).containsExactly(NodePhase.JOINING, NodePhase.JOINED);
+		assertThat(phases.atDestruction).isEqualTo(NodePhase.JOINED);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "true, true", "true, false", "false, true" })
 	void beansAreDestroyedInTheSameOrderAsWithoutTheLibrary(boolean allowsCycles, boolean isEnabled) {
@@ -69,6 +86,30 @@ class BeanDestructionIT {
 			lookups.firstUse.run();
 		});
 		return destroyed;
+	}
+
+	static class Phases {
+
+		private final List<NodePhase> heard = new CopyOnWriteArrayList<>();
+
+		private final GossipNode node;
+
+		private NodePhase atDestruction;
+
+		Phases(GossipNode node) {
+			this.node = node;
+		}
+
+		@EventListener
+		void on(NodeEvent.PhaseChanged change) {
+			this.heard.add(change.phase());
+		}
+
+		@PreDestroy
+		void cleanUp() {
+			this.atDestruction = this.node.phase();
+		}
+
 	}
 
 	/** Beans whose dependencies Spring does not know, because they look them up. */
