@@ -92,9 +92,7 @@ final class SealedTypes {
 		JsonMapper.Builder builder = mapper.rebuild();
 		return builder.annotationIntrospector(new AnnotationIntrospectorPair(builder.annotationIntrospector(), names) {
 
-			/**
-			 * Unknown properties are ignored anyway, but SiblingCheck has to see them.
-			 */
+			// They are ignored anyway, but SiblingCheck has to see unknown properties.
 			@Override
 			public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated element) {
 				return super.findPropertyIgnoralByName(config, element).withoutIgnoreUnknown();

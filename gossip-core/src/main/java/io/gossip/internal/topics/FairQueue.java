@@ -32,7 +32,7 @@ final class FairQueue {
 	private int size;
 
 	/** How much the first backlog has delivered in its turn. */
-	private int turnBytes;
+	private long turnBytes;
 
 	/**
 	 * Creates an empty queue.
@@ -139,7 +139,7 @@ final class FairQueue {
 		}
 	}
 
-	private static int costOf(Object event) {
+	private static long costOf(Object event) {
 		return History.ENTRY_BYTES + ((event instanceof GossipMessage message) ? message.size() : 0);
 	}
 

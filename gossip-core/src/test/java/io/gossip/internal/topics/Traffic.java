@@ -18,7 +18,6 @@ import io.gossip.Member;
 import io.gossip.Topic;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
-import io.gossip.testing.SimulatedThreads;
 import org.assertj.core.api.InstanceOfAssertFactories;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.gossip.testing;
+package io.gossip.internal.topics;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import io.gossip.simulator.internal.world.World;
  * listeners of the nodes. Only one of them or the simulation runs at a time, so that a
  * run remains a function of its seed.
  */
-public final class SimulatedThreads implements Threads {
+final class SimulatedThreads implements Threads {
 
 	private final World world;
 
@@ -30,13 +30,13 @@ public final class SimulatedThreads implements Threads {
 
 	private int ended;
 
-	public SimulatedThreads(World world) {
+	SimulatedThreads(World world) {
 		this.world = world;
 		world.setThreads(this);
 	}
 
 	/** Starts a thread of the application, after some virtual time. */
-	public void start(Duration delay, Runnable work) {
+	void start(Duration delay, Runnable work) {
 		this.started++;
 		this.world.at(this.world.nowNanos() + delay.toNanos(), () -> run(() -> {
 			work.run();
@@ -45,7 +45,7 @@ public final class SimulatedThreads implements Threads {
 	}
 
 	/** Returns whether all threads of the application have ended, or throws as one has. */
-	public boolean haveEnded() {
+	boolean haveEnded() {
 		if (!this.failures.isEmpty()) {
 			throw new AssertionError("A thread has failed", this.failures.getFirst());
 		}
@@ -53,7 +53,7 @@ public final class SimulatedThreads implements Threads {
 	}
 
 	/** Keeps the calling thread busy for some virtual time. */
-	public void work(Duration time) {
+	void work(Duration time) {
 		if (!park(new CompletableFuture<>(), time)) {
 			throw new IllegalStateException("This is not a simulated thread");
 		}
