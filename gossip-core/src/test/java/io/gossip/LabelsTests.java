@@ -55,8 +55,7 @@ class LabelsTests {
 		}
 		assertThat(runs).containsExactlyInAnyOrderElementsOf(KEYS);
 		assertThat(cluster(0).view().instancesOf("orders")).hasSize(3)
-			.allSatisfy(
-					(member) -> assertThat(member.uri()).hasToString("http://" + member.address().host() + ":8080"));
+			.allSatisfy((member) -> assertThat(member.uri()).hasToString("http://127.0.0.1:8080"));
 	}
 
 	@ParameterizedTest

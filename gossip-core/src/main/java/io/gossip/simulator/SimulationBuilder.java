@@ -65,7 +65,8 @@ public final class SimulationBuilder {
 	 * service with {@code builder.set(Settings.SERVICE, "orders")}. To count as
 	 * {@linkplain io.gossip.ClusterView#instancesOf instances} that can be called, they
 	 * also need {@code Settings.HTTP_PORT}. The simulation assigns names, zones and
-	 * addresses itself.
+	 * addresses itself. Because these addresses are invented, {@code Settings.HTTP_HOST}
+	 * is {@code 127.0.0.1} by default, so that a member's URI leads to this machine.
 	 * @param adjustment called at each start of a node, or only once if
 	 * {@link SimulatedNode#cluster()} is used
 	 */

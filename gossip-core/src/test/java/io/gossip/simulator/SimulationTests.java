@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,28 @@ class SimulationTests {
 		this.world.startAll();
 		assertThat(this.world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
 		assertThat(this.world.nodes()).allMatch((node) -> node.phase() == NodePhase.JOINED);
+	}
+
+	@Test
+	void theUriOfAMemberLeadsToLoopbackWhetherItsPortIsConfiguredOrPublishedLater() {
+		Simulation servers = Simulation.builder()
+			.nodes(2)
+			.configure((node, config) -> config.set(Settings.HTTP_PORT, (node.index() == 0) ? 8080 : null))
+			.build();
+		servers.startConverged();
+		servers.node(1).gossipNode().services().putLibraryMetadata(ServiceMetadata.GRPC_PORT, "9090");
+		servers.run(Duration.ofSeconds(5));
+		assertThat(servers.node(0).view().members()).extracting((member) -> member.uri().toString())
+			.containsExactlyInAnyOrder("http://127.0.0.1:8080", "http://127.0.0.1:9090");
+	}
+
+	@Test
+	void aMemberWithoutAServerPublishesNoHost() {
+		this.world.startConverged();
+		this.world.node(1).cluster().putMetadata("version", "2");
+		this.world.run(Duration.ofSeconds(5));
+		assertThat(this.world.node(0).view().members())
+			.noneMatch((member) -> member.metadata().containsKey(ServiceMetadata.HTTP_HOST));
 	}
 
 	@Test

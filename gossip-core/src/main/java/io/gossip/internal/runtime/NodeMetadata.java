@@ -46,9 +46,7 @@ final class NodeMetadata {
 
 	/** Returns a modifiable copy of both parts. */
 	SortedMap<String, String> all() {
-		SortedMap<String, String> all = new TreeMap<>(this.labels.current());
-		all.putAll(this.library.current());
-		return all;
+		return MemberMetadata.of(this.labels.current(), this.library.current());
 	}
 
 	private static void checkLibraryEntries(Map<String, String> entries) {

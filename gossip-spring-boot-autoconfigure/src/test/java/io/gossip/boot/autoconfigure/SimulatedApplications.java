@@ -37,10 +37,14 @@ public final class SimulatedApplications implements AutoCloseable {
 		this(Simulation.builder().config(config));
 	}
 
-	/** Creates a cluster whose nodes are instances of these services. */
+	/**
+	 * Creates a cluster whose nodes are instances of these services. Their URIs have the
+	 * invented addresses, which tell them apart and must not be called.
+	 */
 	public SimulatedApplications(String... services) {
 		this(Simulation.builder()
-			.configure((node, config) -> config.set(Settings.SERVICE, services[node.index() % services.length])));
+			.configure((node, config) -> config.set(Settings.SERVICE, services[node.index() % services.length])
+				.set(Settings.HTTP_HOST, null)));
 	}
 
 	/** Creates a cluster of four nodes from a builder with further settings. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +77,11 @@ class HttpAddressIT {
 
 	@Test
 	void aWebServerOnLoopbackIsWithdrawnWithAWarningWhenAnotherHostJoins() {
-		Simulation world = Simulation.builder().nodes(2).seedNodes(1).build();
+		Simulation world = Simulation.builder()
+			.nodes(2)
+			.seedNodes(1)
+			.configure((_, config) -> config.set(Settings.HTTP_HOST, null))
+			.build();
 		GossipNode node = world.node(0).gossipNode();
 		GenericApplicationContext context = new GenericApplicationContext();
 		context.setEnvironment(new MockEnvironment().withProperty("server.address", "127.0.0.1"));
