@@ -9,7 +9,8 @@ def documents = [readme]
 // Cache API, a job in code, the claim or timeout of a job or the exclusion of Actuator. SQL is used only where a comment asks for it. A
 // project lists in `borrowed` the words of blocks that it shares with another.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
-		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance", "server-sent-events.md": "live-updates"]
+		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance", "server-sent-events.md": "live-updates",
+		"stateful-shards.md": "live-updates"]
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
 			text.contains("scheduleReport") ? "second-instance" :

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,7 +11,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,17 +24,16 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import io.gossip.testing.ChildProcess;
-import io.gossip.testing.Postgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import support.Database;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -59,22 +56,14 @@ class LiveAuctionTests {
 
 	private final List<List<Long>> browsers = new ArrayList<>();
 
-	private Path folder;
-
-	private ChildProcess postgres;
+	private Database postgres;
 
 	private DriverManagerDataSource database;
 
 	@BeforeEach
 	void startPostgres() throws IOException {
-		this.folder = Postgres.initialize();
-		int port;
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			port = socket.getLocalPort();
-		}
-		this.postgres = Postgres.server(this.folder, "127.0.0.1", port).start();
-		this.postgres.awaitOutput("ready to accept connections");
-		this.database = new DriverManagerDataSource("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test");
+		this.postgres = Database.start();
+		this.database = new DriverManagerDataSource(this.postgres.url());
 		new ResourceDatabasePopulator(new ClassPathResource("tables.sql")).execute(this.database);
 	}
 
@@ -86,7 +75,6 @@ class LiveAuctionTests {
 			each.close();
 		}
 		this.postgres.stop();
-		FileSystemUtils.deleteRecursively(this.folder);
 	}
 
 	@Test

@@ -1,0 +1,8 @@
+package devices;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class DevicesApplication {
+
+}
