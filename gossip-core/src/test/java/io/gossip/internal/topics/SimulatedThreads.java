@@ -44,7 +44,9 @@ final class SimulatedThreads implements Threads {
 		}));
 	}
 
-	/** Returns whether all threads of the application have ended, or throws as one has. */
+	/**
+	 * Returns whether all threads of the application have ended, or throws as one has.
+	 */
 	boolean haveEnded() {
 		if (!this.failures.isEmpty()) {
 			throw new AssertionError("A thread has failed", this.failures.getFirst());
