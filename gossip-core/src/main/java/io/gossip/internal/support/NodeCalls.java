@@ -151,7 +151,15 @@ public final class NodeCalls {
 	 */
 	public <T> CompletableFuture<T> submit(Call<T> call) {
 		CompletableFuture<T> result = new CompletableFuture<>();
-		if (!this.scheduler.execute(() -> call.runOrFail(result))) {
+		boolean isAccepted = this.scheduler.execute(() -> {
+			try {
+				call.run(result);
+			}
+			catch (RuntimeException | Error ex) {
+				result.completeExceptionally(ex);
+			}
+		});
+		if (!isAccepted) {
 			result.completeExceptionally(ended());
 		}
 		return result;
@@ -198,16 +206,6 @@ public final class NodeCalls {
 
 		/** Does the work. An exception fails the result. */
 		void run(CompletableFuture<T> result);
-
-		/** Does the work, and hands an exception to the result instead of throwing it. */
-		default void runOrFail(CompletableFuture<T> result) {
-			try {
-				run(result);
-			}
-			catch (RuntimeException | Error ex) {
-				result.completeExceptionally(ex);
-			}
-		}
 
 		/** Returns a call that is complete when the work returns. */
 		static Call<Void> of(Runnable work) {
