@@ -8,6 +8,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -34,6 +35,22 @@ enum ArchitectureRule {
 	LAYERS_USE_ONLY_WHAT_IS_BELOW_THEM(
 			(root) -> CompositeArchRule.of(Layer.ALL.stream().map((layer) -> layer.rule(root)).toList())
 				.because("dependencies go one way, the engine connects siblings, and only the transport knows Netty")),
+
+	ONLY_WHAT_ASSEMBLES_A_NODE_USES_THE_FEATURES((root) -> noClasses().that()
+		.resideOutsideOfPackages(root + ".internal.feature..", root + ".internal.runtime", root + ".node",
+				root + ".simulator.internal.world")
+		.should()
+		.dependOnClassesThat()
+		.resideInAPackage(root + ".internal.feature..")
+		.because("a feature has one home, and the runtime connects it to the rest")),
+
+	FEATURES_ARE_INDEPENDENT((root) -> SlicesRuleDefinition.slices()
+		.matching(root + ".internal.feature.(*)..")
+		.should()
+		.notDependOnEachOther()
+		.ignoreDependency(resideInAPackage("..feature.ownership"), resideInAPackage("..feature.jobs"))
+		.ignoreDependency(resideInAPackage("..feature.comparison"), resideInAPackage("..feature.topics"))
+		.because("only ownership hosts the jobs, and only the comparison sends on a topic")),
 
 	PROTOCOL_KNOWS_NO_WORLD((root) -> noClasses().that()
 		.resideInAPackage(root + ".internal.protocol..")

@@ -68,30 +68,28 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.events").uses(ABOVE_THE_ENGINE).with(LOGGING),
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
-			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
-			layer("internal.values").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
-			layer("internal.gauges").uses(WITHOUT_THE_ENGINE).and("internal.protocol.gauges"),
-			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).and("spi").with(LOGGING),
-			layer("internal.ownership").uses(WITHOUT_THE_ENGINE).and("internal.jobs").with(LOGGING),
-			layer("internal.comparison").uses(ABOVE_THE_ENGINE).and("internal.events", "internal.topics"),
-			layer("internal.state").uses(WITHOUT_THE_ENGINE)
-				.and("internal.crypto", "internal.protocol.values", "internal.jobs", "spi")
+			layer("internal.state").uses(WITHOUT_THE_ENGINE).and("internal.protocol.values").with(LOGGING),
+			layer("internal.feature.topics").uses(ABOVE_THE_ENGINE).and("internal.events", "spi").with(LOGGING),
+			layer("internal.feature.values").uses(ABOVE_THE_ENGINE)
+				.and("internal.crypto", "internal.events", "internal.state", "spi")
 				.with(LOGGING),
+			layer("internal.feature.gauges").uses(WITHOUT_THE_ENGINE).and("internal.protocol.gauges"),
+			layer("internal.feature.jobs").uses(WITHOUT_THE_ENGINE).and("spi").with(LOGGING),
+			layer("internal.feature.ownership").uses(WITHOUT_THE_ENGINE).and("internal.feature.jobs").with(LOGGING),
+			layer("internal.feature.comparison").uses(ABOVE_THE_ENGINE)
+				.and("internal.events", "internal.feature.topics"),
 			layer("internal.monitor").uses(WITHOUT_THE_ENGINE)
 				.and("internal.protocol", "internal.protocol.wire", "internal.protocol.send", "internal.crypto",
 						"internal.seeds", "internal.security")
 				.with(LOGGING),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
-				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
-						"spi", "internal.values", "internal.gauges", "internal.jobs", "internal.ownership",
-						"internal.comparison", "internal.state", "internal.monitor"),
+				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "spi",
+						"internal.feature..", "internal.state", "internal.monitor"),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.monitor", "internal.runtime")
-				// BlockHoundRules names methods of these two.
-				.and("internal.gauges", "internal.ownership")
-				.with("io.netty..", LOGGING, "javax.net.ssl..", "reactor.blockhound.."),
+				.with("io.netty..", LOGGING, "javax.net.ssl.."),
 			layer("node").uses("", "config", "internal.counters", "diagnostics", "spi", "internal..")
-				.with("io.netty.channel"),
+				.with("io.netty.channel", "reactor.blockhound.."),
 			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text")
 				.with(LOGGING, JSON),
 			layer("micrometer").uses("", "config", "internal.counters", "diagnostics", "node", "spi", "internal.text")
@@ -99,8 +97,8 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("simulator.internal.network").uses(ABOVE_THE_ENGINE).and("internal.crypto", "internal.security"),
 			layer("simulator.internal.statistics").uses(ABOVE_THE_ENGINE).and("simulator.internal.network"),
 			layer("simulator.internal.world").uses(ABOVE_THE_ENGINE)
-				.and("internal.seeds", "internal.runtime", "internal.state", "node", "simulator.internal.network",
-						"simulator.internal.statistics"),
+				.and("internal.seeds", "internal.runtime", "internal.feature.values", "node",
+						"simulator.internal.network", "simulator.internal.statistics"),
 			layer("simulator.internal.invariant").uses(ABOVE_THE_ENGINE)
 				.and("simulator.internal.network", "simulator.internal.statistics", "simulator.internal.world"),
 			layer("simulator.internal").uses(ABOVE_THE_ENGINE).and("simulator.internal.."),

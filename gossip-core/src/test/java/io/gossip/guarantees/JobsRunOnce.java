@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 import io.gossip.GossipException;
 import io.gossip.NodeEvent;
-import io.gossip.internal.jobs.NodeJobs;
-import io.gossip.internal.jobs.Timetable;
+import io.gossip.internal.feature.jobs.NodeJobs;
+import io.gossip.internal.feature.jobs.Timetable;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 
 import com.sun.management.ThreadMXBean;
 import io.gossip.Subscription;
-import io.gossip.internal.jobs.JobMemory;
-import io.gossip.internal.jobs.JobRecord;
-import io.gossip.internal.ownership.Fleet;
+import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.feature.ownership.Fleet;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.micrometer.GossipMetrics;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.NodeId;
-import io.gossip.internal.ownership.KeyOwner;
+import io.gossip.internal.feature.ownership.KeyOwner;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;

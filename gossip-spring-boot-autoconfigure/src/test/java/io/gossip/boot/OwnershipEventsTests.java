@@ -11,7 +11,7 @@ import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.internal.ownership.KeyOwner;
+import io.gossip.internal.feature.ownership.KeyOwner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -11,14 +11,14 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.feature.gauges.NodeGauges;
+import io.gossip.internal.feature.topics.Messenger;
+import io.gossip.internal.feature.topics.NodeTopics;
+import io.gossip.internal.feature.values.NodeValues;
 import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.text.Names;
-import io.gossip.internal.topics.Messenger;
-import io.gossip.internal.topics.NodeTopics;
-import io.gossip.internal.values.NodeValues;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the features that outlive a restart to the engine of the current run. */

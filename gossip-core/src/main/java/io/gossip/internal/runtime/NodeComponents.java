@@ -5,21 +5,21 @@ import java.util.function.Function;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
-import io.gossip.internal.comparison.Sentinels;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
-import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.feature.comparison.Sentinels;
+import io.gossip.internal.feature.gauges.NodeGauges;
+import io.gossip.internal.feature.ownership.OwnershipContext;
+import io.gossip.internal.feature.topics.NodeTopics;
+import io.gossip.internal.feature.values.NodeValues;
+import io.gossip.internal.feature.values.ValueSites;
 import io.gossip.internal.monitor.SuspicionRate;
-import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.state.ValueSites;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
-import io.gossip.internal.topics.NodeTopics;
-import io.gossip.internal.values.NodeValues;
 import org.jspecify.annotations.Nullable;
 
 /**

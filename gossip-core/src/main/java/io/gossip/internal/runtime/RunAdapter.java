@@ -11,14 +11,14 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.internal.feature.ownership.OwnershipNode;
+import io.gossip.internal.feature.ownership.OwnershipRun;
+import io.gossip.internal.feature.values.ValueArrival;
 import io.gossip.internal.monitor.MonitoredNode;
-import io.gossip.internal.ownership.OwnershipNode;
-import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.state.StateKeeper;
-import io.gossip.internal.state.ValueArrival;
 import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
 

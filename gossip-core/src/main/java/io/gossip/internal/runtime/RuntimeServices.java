@@ -23,7 +23,7 @@ import io.gossip.OwnerChanged;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.internal.events.Callbacks;
-import io.gossip.internal.jobs.NodeJobs;
+import io.gossip.internal.feature.jobs.NodeJobs;
 import io.gossip.internal.support.Warning;
 import io.gossip.spi.NodeServices;
 import io.gossip.spi.NodeStart;

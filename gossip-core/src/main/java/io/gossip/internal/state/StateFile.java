@@ -13,7 +13,6 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
-import io.gossip.internal.jobs.JobMemory;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.ChecksummedFile;
 import io.gossip.internal.text.Names;
@@ -55,16 +54,15 @@ public final class StateFile {
 
 	private final Entries values;
 
-	private final Entries jobs;
+	private final ChecksummedFile jobs;
 
-	StateFile(Path directory, String cluster, String name) {
+	public StateFile(Path directory, String cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
 		String base = fileName(cluster, name);
 		this.file = new ChecksummedFile(directory.resolve(base + ".state"), MAX_BYTES);
 		this.values = Entries.ofValues(directory, base);
-		this.jobs = new Entries(new ChecksummedFile(directory.resolve(base + ".jobs"), MAX_ENTRIES_BYTES),
-				"gossip scheduled jobs 1", JobMemory::isRestorable);
+		this.jobs = new ChecksummedFile(directory.resolve(base + ".jobs"), MAX_ENTRIES_BYTES);
 	}
 
 	/**
@@ -139,7 +137,7 @@ public final class StateFile {
 		return fileName(name, NodeId.ofName(cluster, name));
 	}
 
-	static String fileName(String label, NodeId id) {
+	public static String fileName(String label, NodeId id) {
 		String readable = label.replaceAll("[^A-Za-z0-9_-]+", "-");
 		return "gossip-" + readable.substring(0, Math.min(readable.length(), MAX_READABLE_CHARS)) + "-" + id;
 	}
@@ -190,12 +188,12 @@ public final class StateFile {
 	}
 
 	/** Returns the file in which the node may once have saved the cluster values. */
-	Entries values() {
+	public Entries values() {
 		return this.values;
 	}
 
-	Entries jobs() {
-		return this.jobs;
+	Entries jobs(Predicate<byte[]> isRecord) {
+		return new Entries(this.jobs, "gossip scheduled jobs 1", isRecord);
 	}
 
 	/**
@@ -205,16 +203,16 @@ public final class StateFile {
 	 * @param title its first line, which names its format
 	 * @param isValid the rule for its entries
 	 */
-	record Entries(ChecksummedFile file, String title, Predicate<byte[]> isValid) {
+	public record Entries(ChecksummedFile file, String title, Predicate<byte[]> isValid) {
 
-		static Entries ofValues(Path directory, String base) {
+		public static Entries ofValues(Path directory, String base) {
 			return new Entries(
 					new ChecksummedFile(directory.toAbsolutePath().resolve(base + ".values"), MAX_ENTRIES_BYTES),
 					"gossip cluster values 1", Values::isRestorable);
 		}
 
 		/** Reads the entries, of which there are none without a file. */
-		List<byte[]> read() throws IOException {
+		public List<byte[]> read() throws IOException {
 			return this.file.read(this::parse, List.of());
 		}
 
@@ -235,7 +233,7 @@ public final class StateFile {
 			return entries;
 		}
 
-		void write(List<byte[]> entries) throws IOException {
+		public void write(List<byte[]> entries) throws IOException {
 			StringBuilder text = new StringBuilder(this.title + "\n");
 			entries.forEach((entry) -> text.append(Base64.getEncoder().encodeToString(entry)).append('\n'));
 			this.file.write(text.toString());

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.gossip.internal.counters.Counters;
@@ -39,6 +40,8 @@ public final class StateKeeper {
 
 	private final StateFile file;
 
+	private final StateFile.Entries jobsFile;
+
 	private final Scheduler scheduler;
 
 	private final Warnings warnings;
@@ -69,8 +72,14 @@ public final class StateKeeper {
 	/** The last content of each file, which only the writer uses. */
 	private Saved stored = Saved.NONE;
 
-	public StateKeeper(StateFile file, Scheduler scheduler, Warnings warnings, Counters counters, Runnable onDeleted) {
+	/**
+	 * Creates the keeper of one start of a node.
+	 * @param isJobRecord tells the records of jobs from invalid entries
+	 */
+	public StateKeeper(StateFile file, Predicate<byte[]> isJobRecord, Scheduler scheduler, Warnings warnings,
+			Counters counters, Runnable onDeleted) {
 		this.file = file;
+		this.jobsFile = file.jobs(isJobRecord);
 		this.scheduler = scheduler;
 		this.warnings = warnings;
 		this.counters = counters;
@@ -99,11 +108,11 @@ public final class StateKeeper {
 
 	private List<byte[]> readJobs() {
 		try {
-			return this.file.jobs().read();
+			return this.jobsFile.read();
 		}
 		catch (IOException ex) {
 			this.warnings.raise(Warning.STATE_UNUSABLE, "jobs",
-					"This node cannot restore the scheduled jobs from " + this.file.jobs().file().path() + ": "
+					"This node cannot restore the scheduled jobs from " + this.jobsFile.file().path() + ": "
 							+ ex.getMessage() + ". It has only those that other members know.");
 			return List.of();
 		}
@@ -160,8 +169,8 @@ public final class StateKeeper {
 		try {
 			boolean isDeleted = !all.versions().equals(Versions.NONE) && !Files.exists(this.file.path());
 			// A deletion during an earlier write may have taken only this file.
-			if (records != null || (!all.jobs().isEmpty() && !Files.exists(this.file.jobs().file().path()))) {
-				this.file.jobs().write(all.jobs());
+			if (records != null || (!all.jobs().isEmpty() && !Files.exists(this.jobsFile.file().path()))) {
+				this.jobsFile.write(all.jobs());
 			}
 			if (isDeleted) {
 				this.scheduler.execute(this.onDeleted);

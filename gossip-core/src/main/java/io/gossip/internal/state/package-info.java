@@ -1,6 +1,6 @@
 /**
- * What a node keeps over a restart of the process: its versions, the cluster values and
- * the records of jobs. Not part of the API.
+ * The state directory, in which a node keeps its versions and the records of jobs over a
+ * restart of the process, and the format of its files. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.state;

@@ -3,10 +3,10 @@ package io.gossip.internal.runtime;
 import java.io.IOException;
 import java.util.Arrays;
 
-import io.gossip.internal.comparison.FuzzedViews;
-import io.gossip.internal.ownership.FuzzedReports;
+import io.gossip.internal.feature.comparison.FuzzedViews;
+import io.gossip.internal.feature.ownership.FuzzedReports;
+import io.gossip.internal.feature.topics.FuzzedTopics;
 import io.gossip.internal.state.FuzzedFiles;
-import io.gossip.internal.topics.FuzzedTopics;
 
 /**
  * The decoders of payloads and state files as a fuzz target. The first byte of an input

@@ -23,7 +23,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
-import io.gossip.internal.state.ValueSites;
+import io.gossip.internal.feature.values.ValueSites;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;

@@ -1,8 +1,0 @@
-/**
- * Compares this node's view with those of other members, continuously with sentinels and
- * member by member on request. Not part of the API.
- */
-@NullMarked
-package io.gossip.internal.comparison;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,268 @@
+package io.gossip.internal.feature.jobs;
+
+import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.gossip.Subscription;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.feature.jobs.JobDeclarations.Declaration;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the runs of jobs from their beginning to their end. The node thread keeps their
+ * records, and each job's lane runs it.
+ */
+final class JobRuns {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
+	/** How long a run waits for its record to reach the peers and the stores. */
+	private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(1);
+
+	/** A run that begins later than this is logged as made up. */
+	private static final Duration PUNCTUAL = Duration.ofSeconds(1);
+
+	/** How long a run has to return after its timeout, before that is a warning. */
+	private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
+
+	private final JobHost host;
+
+	private final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private final Counters counters;
+
+	/** The records of the runs that are going on here. */
+	private final List<JobRecord> unfinished = new ArrayList<>();
+
+	JobRuns(JobHost host, Scheduler scheduler, Warnings warnings, Counters counters) {
+		this.host = host;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.counters = counters;
+	}
+
+	/**
+	 * Records that an interruption of the current runs is not a crash. That cannot wait
+	 * for the interruption, because the process may be killed when its grace period ends.
+	 */
+	void onStopRequested() {
+		this.unfinished.stream()
+			.filter((running) -> !running.isRequested())
+			.forEach((running) -> this.host.write(running.stopping()));
+	}
+
+	/** The record is written first, because the job may end this process at once. */
+	void begin(Declaration job, JobRecord last, JobRecord next) {
+		JobHost.Permit permit = this.host.tryBegin(job.name());
+		if (permit == null) {
+			return;
+		}
+		JobRecord running = next.after(last.orLater(this.host.recordOf(JobRecord.requestId(job.name()))));
+		this.counters.countJobRun(job.name(), running.isRequested() ? 0 : logLateness(job, last, running));
+		this.unfinished.add(running);
+		Run run = new Run(job, running, permit);
+		var _ = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
+			if (this.host.isMember() && !permit.isInterrupted()) {
+				job.lane().execute(run::execute);
+			}
+			else {
+				run.finish(null);
+			}
+		});
+	}
+
+	/**
+	 * Returns by how many nanoseconds a run is late, counted from the first time owed.
+	 */
+	private long logLateness(Declaration job, JobRecord last, JobRecord running) {
+		boolean isRepeated = last.stage() == JobRecord.Stage.RUNNING;
+		Instant owed = isRepeated ? last.time() : last.next();
+		if (owed == null || owed.isAfter(running.time()) || job.timetable().isFirstAtOnce(last)) {
+			owed = running.time();
+		}
+		Duration lateness = Duration.between(owed, running.started());
+		String later = owed.equals(running.time()) ? "" : ", together with all runs up to " + running.time();
+		Instant time = owed.truncatedTo(ChronoUnit.MILLIS);
+		if (isRepeated) {
+			LOGGER.info("Repeating the run of {} for {}, which {} did not finish{}", job, time, last.runner(), later);
+		}
+		else if (lateness.compareTo(PUNCTUAL) > 0 || !later.isEmpty()) {
+			LOGGER.info("Making up the run of {} for {}, {} ms late{}", job, time, lateness.toMillis(), later);
+		}
+		return TimeUnit.NANOSECONDS.convert(lateness);
+	}
+
+	/**
+	 * Names the exception that the job has thrown, without a message, which may be
+	 * secret.
+	 */
+	private static String classOf(Throwable failure) {
+		boolean isWrapper = failure instanceof CompletionException || failure instanceof UndeclaredThrowableException;
+		Throwable cause = failure.getCause();
+		return (isWrapper && cause != null) ? classOf(cause) : Names.fitJob(failure.getClass().getName());
+	}
+
+	/** One run of a job. */
+	private final class Run {
+
+		private final Declaration job;
+
+		private final JobRecord running;
+
+		private final JobHost.Permit permit;
+
+		/** Set by whichever comes first: the end of the run, or its timeout. */
+		private final AtomicBoolean isDecided = new AtomicBoolean();
+
+		private volatile long startNanos;
+
+		private volatile @Nullable Subscription timer;
+
+		/** The record that the timeout has written, or null. */
+		private @Nullable JobRecord timedOut;
+
+		/** Whether the job has returned normally after its timeout. */
+		private volatile boolean hasCompletedLate;
+
+		private Run(Declaration job, JobRecord running, JobHost.Permit permit) {
+			this.job = job;
+			this.running = running;
+			this.permit = permit;
+		}
+
+		/** Runs in the job's lane. */
+		private void execute() {
+			this.startNanos = JobRuns.this.scheduler.nanoTime();
+			CompletionStage<?> stage;
+			try {
+				stage = this.permit.run(this::call);
+			}
+			catch (Throwable ex) {
+				stage = CompletableFuture.failedStage(ex);
+			}
+			var _ = stage.whenComplete((result, failure) -> onReturn(failure));
+		}
+
+		private CompletionStage<?> call() {
+			Duration timeout = this.job.timeout();
+			if (timeout != null) {
+				this.timer = JobRuns.this.scheduler.schedule(timeout.toNanos(), () -> onTimeout(timeout));
+			}
+			return this.job.task().apply(this.running.givenTime());
+		}
+
+		/** Runs in the job's lane. */
+		private void onReturn(@Nullable Throwable failure) {
+			boolean isInTime = this.isDecided.compareAndSet(false, true);
+			// A run that a shutdown has interrupted stays unfinished in the record, so
+			// that it is repeated.
+			boolean isFinished = isInTime && !this.permit.isInterrupted();
+			JobRecord ended = (failure != null) ? end(this.running, JobRecord.Stage.FAILED).failedBy(classOf(failure),
+					/* isGoingOn= */ false) : end(this.running, JobRecord.Stage.SUCCEEDED);
+			this.hasCompletedLate = !isInTime && failure == null;
+			JobRuns.this.scheduler.execute(() -> finish(isFinished ? ended : null));
+			if (this.hasCompletedLate) {
+				LOGGER.warn(
+						"The run of {} for {} has completed after {} ms, although it counts as failed by its timeout."
+								+ " Check what it has done before you repeat it",
+						this.job, this.running.givenTime(), ended.duration().toMillis());
+			}
+			else if (!isInTime) {
+				LOGGER.warn(
+						"The run of {} for {}, which had exceeded its timeout, has ended with an exception after {} ms",
+						this.job, this.running.givenTime(), ended.duration().toMillis(), failure);
+			}
+			else if (failure != null && isFinished) {
+				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", this.job,
+						this.running.givenTime(), failure);
+			}
+			else if (this.running.isRequested() && isFinished) {
+				LOGGER.info("The requested run of {} has succeeded after {} ms", this.job, ended.duration().toMillis());
+			}
+		}
+
+		private JobRecord end(JobRecord record, JobRecord.Stage outcome) {
+			Duration duration = Duration.ofNanos(JobRuns.this.scheduler.nanoTime() - this.startNanos);
+			JobRecord ended = record.ended(outcome, JobRuns.this.scheduler.now(),
+					duration.truncatedTo(ChronoUnit.MILLIS));
+			return record.isRequested() ? ended : this.job.timetable().onEnded(ended);
+		}
+
+		/**
+		 * The run counts as failed at once, so that it is not repeated if it never
+		 * returns.
+		 */
+		private void onTimeout(Duration timeout) {
+			if (this.permit.isInterrupted() || !this.isDecided.compareAndSet(false, true)) {
+				return;
+			}
+			String limit = "timeout of " + Timetable.format(timeout);
+			TimeoutException where = new TimeoutException("The stack of the job's thread at the " + limit);
+			where.setStackTrace(this.permit.timeOut());
+			LOGGER.error(
+					"The run of {} for {} has exceeded its {}, and is interrupted. The job runs again at its next time",
+					this.job, this.running.givenTime(), limit, where);
+			this.timedOut = end(this.running, JobRecord.Stage.FAILED).failedBy(limit,
+					/* isGoingOn= */ true);
+			write(this.timedOut);
+			JobRuns.this.counters.countJobFailure(this.job.name());
+			this.timer = JobRuns.this.scheduler.schedule(INTERRUPT_TIMEOUT.toNanos(), () -> JobRuns.this.warnings
+				.raise(Warning.JOB_IGNORES_TIMEOUT, this.job.name(), "The run of " + this.job + " goes on after its "
+						+ limit
+						+ ", so the next one waits. It has ignored the interrupt, as a platform thread that reads from"
+						+ " a socket does. Restart this instance, and give the call in the logged stack a timeout of"
+						+ " its own."));
+		}
+
+		/**
+		 * Ends the run, whose record is null if it has timed out or is to be repeated.
+		 */
+		private void finish(@Nullable JobRecord ended) {
+			JobRuns.this.unfinished.remove(this.running);
+			Subscription pending = this.timer;
+			if (pending != null) {
+				pending.close();
+			}
+			if (this.timedOut != null) {
+				String failure = this.timedOut.details().failure()
+						+ (this.hasCompletedLate ? ", but completed after all" : "");
+				write(end(this.timedOut, JobRecord.Stage.FAILED).failedBy(failure,
+						/* isGoingOn= */ false));
+				JobRuns.this.warnings.clear(Warning.JOB_IGNORES_TIMEOUT, this.job.name());
+			}
+			else if (ended != null) {
+				write(ended);
+				if (ended.stage() == JobRecord.Stage.FAILED) {
+					JobRuns.this.counters.countJobFailure(ended.job());
+				}
+			}
+			this.permit.end();
+		}
+
+		private void write(JobRecord record) {
+			if (JobRuns.this.host.isMember()) {
+				JobRuns.this.host.write(record);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,137 @@
+package io.gossip.internal.feature.ownership;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.internal.feature.jobs.JobOwners;
+import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.feature.jobs.JobTerms;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the jobs' side of the {@link RunningWork} and its {@link Assignment}. */
+record JobPlacements(RunningWork work) implements JobOwners {
+
+	@Override
+	public @Nullable Placement placementOf(String job) {
+		Assignment assignment = this.work.assignment();
+		return (assignment != null) ? new OfJob(assignment, Key.ofJob(job)) : null;
+	}
+
+	@Override
+	public Stream<String> declaredByOthers() {
+		return Stream.ofNullable(this.work.assignment())
+			.flatMap((assignment) -> assignment.rivals().stream())
+			.flatMap((rival) -> rival.statement().scopes().stream())
+			.filter(Key::isJob)
+			.map(Key::name);
+	}
+
+	@Override
+	public @Nullable JobRecord recordOf(String id) {
+		return this.work.recordOf(id);
+	}
+
+	@Override
+	public boolean isRunning(String job) {
+		return this.work.isRunning(Key.ofJob(job));
+	}
+
+	@Override
+	public Set<String> starting() {
+		return this.work.starting();
+	}
+
+	@Override
+	public CompletableFuture<Void> when(BooleanSupplier condition, Duration timeout) {
+		return Objects.requireNonNull(this.work.coordinator()).when(condition, timeout);
+	}
+
+	@Override
+	public void changed() {
+		this.work.changed();
+	}
+
+	record OfJob(Assignment assignment, Key job) implements Placement {
+
+		@Override
+		public Member self() {
+			return this.assignment.self();
+		}
+
+		@Override
+		public @Nullable Member assignee() {
+			return this.assignment.assignee(this.job);
+		}
+
+		@Override
+		public @Nullable Member owner() {
+			return this.assignment.ownerOf(this.job);
+		}
+
+		@Override
+		public @Nullable String ineligibleReason() {
+			return this.assignment.state().ineligibleReason();
+		}
+
+		@Override
+		public boolean awaitsPeers() {
+			return this.assignment.state().awaitsPeers();
+		}
+
+		@Override
+		public boolean awaitsInitialDelay() {
+			return assignee() == null
+					&& ((this.assignment.isCandidate() && isDelayed(self(), this.assignment.delayed()))
+							|| this.assignment.present()
+								.anyMatch((rival) -> rival.statement().isCandidate()
+										&& isDelayed(rival.member(), rival.statement().delayed())));
+		}
+
+		/** An instance that waits for its table lists all its jobs as delayed. */
+		private boolean isDelayed(Member instance, Set<Key> delayed) {
+			return delayed.contains(this.job) && !instance.metadata().containsKey(ServiceMetadata.VALUES);
+		}
+
+		@Override
+		public boolean isIdle() {
+			return this.assignment.state().isEstablished() && assignee() == null
+					&& this.assignment.rivals().stream().noneMatch((rival) -> rival.statement().wants(this.job));
+		}
+
+		@Override
+		public boolean isRunning(JobRecord record) {
+			return record.isUnfinished() && ((self().name().equals(record.runner())
+					&& !this.assignment.delayed().contains(this.job))
+					|| this.assignment.present()
+						.anyMatch((rival) -> rival.member().name().equals(record.runner())
+								&& (rival.statement().wants(this.job) || rival.statement().busy().contains(this.job))));
+		}
+
+		@Override
+		public Map<Member, JobTerms> terms() {
+			Map<Member, JobTerms> terms = new HashMap<>();
+			this.assignment.present()
+				.forEach((rival) -> terms.computeIfAbsent(rival.member(), (absent) -> termsOf(rival)));
+			return terms;
+		}
+
+		@Override
+		public Stream<JobTerms> allTerms() {
+			return this.assignment.rivals().stream().flatMap((rival) -> Stream.ofNullable(termsOf(rival)));
+		}
+
+		private @Nullable JobTerms termsOf(Assignment.Rival rival) {
+			return rival.statement().terms().get(this.job.name());
+		}
+
+	}
+
+}

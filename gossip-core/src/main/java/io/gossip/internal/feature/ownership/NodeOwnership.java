@@ -1,0 +1,415 @@
+package io.gossip.internal.feature.ownership;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipException;
+import io.gossip.Member;
+import io.gossip.OwnerChanged;
+import io.gossip.Ownership;
+import io.gossip.Subscription;
+import io.gossip.diagnostics.OwnershipStatus;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.events.Listeners;
+import io.gossip.internal.support.CoalescingTask;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The application's side of ownership. Each watch has a lane of its own, which compares
+ * the owner of its key with the one that the listener knows. Nothing is queued, so a slow
+ * listener skips intermediate owners instead of falling behind.
+ */
+public final class NodeOwnership implements Ownership {
+
+	static final int MAX_WATCHES = 1000;
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
+	/** Jobs may have any number of keys, but the status shows only the first ones. */
+	private static final int MAX_JOB_KEYS = 100;
+
+	/**
+	 * Longer than a node waits for the first answer of an instance that takes no part.
+	 */
+	private static final Duration FIRST_USE_TIMEOUT = Duration.ofSeconds(2);
+
+	/**
+	 * How long the trigger that has caused the first use may take to reach its last key.
+	 */
+	private static final long SKIP_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+	private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+
+	private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
+
+	private final Scheduler scheduler;
+
+	private final Callbacks callbacks;
+
+	private final RunningWork work;
+
+	private final Supplier<ClusterView> view;
+
+	/** Whether the application tells the other members that it is not ready. */
+	private final BooleanSupplier isUnready;
+
+	/** The thread that builds the node also starts the application. */
+	private final long startingThreadId = Thread.currentThread().threadId();
+
+	private final AtomicBoolean hasWarnedOfStart = new AtomicBoolean();
+
+	private final Listeners<OwnerChanged> subscribers;
+
+	private final List<Watch> watches = new CopyOnWriteArrayList<>();
+
+	private final Map<String, Subscription> sharedWatches = new TreeMap<>();
+
+	private final Set<Key> jobKeys = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean isUsed = new AtomicBoolean();
+
+	private final CompletableFuture<Void> decided = new CompletableFuture<>();
+
+	private final Set<Key> skipped = ConcurrentHashMap.newKeySet();
+
+	private volatile long usedNanos;
+
+	private volatile @Nullable Candidates candidates;
+
+	NodeOwnership(Scheduler scheduler, Callbacks callbacks, RunningWork work, Supplier<ClusterView> view,
+			BooleanSupplier isUnready) {
+		this.scheduler = scheduler;
+		this.callbacks = callbacks;
+		this.work = work;
+		this.view = view;
+		this.isUnready = isUnready;
+		this.subscribers = new Listeners<>(callbacks);
+	}
+
+	/**
+	 * Makes this instance a candidate for undeclared keys. If it is a member already, the
+	 * caller may be a job that has just been triggered, so it waits for the handover.
+	 */
+	public Ownership use() {
+		if (this.isUsed.compareAndSet(false, true)) {
+			this.usedNanos = this.scheduler.nanoTime();
+			RunningWork.Coordinator coordinator = this.work.coordinator();
+			this.work.changed();
+			if (coordinator == null || !coordinator.isMember()
+					|| !this.scheduler.execute(() -> awaitDecision(coordinator))) {
+				this.decided.complete(null);
+			}
+		}
+		if (!this.decided.isDone() && !this.scheduler.isNodeThread()) {
+			this.scheduler.awaitQuietly(this.decided, FIRST_USE_TIMEOUT);
+			this.decided.complete(null);
+		}
+		return this;
+	}
+
+	private void awaitDecision(RunningWork.Coordinator coordinator) {
+		var _ = coordinator.whenDecided(FIRST_USE_TIMEOUT).thenRun(() -> this.decided.complete(null));
+	}
+
+	public boolean isUsed() {
+		return this.isUsed.get();
+	}
+
+	/**
+	 * Refuses the first request for each key that others have run just before the first
+	 * use.
+	 */
+	void skipOnce(Set<Key> keys) {
+		this.skipped.addAll(keys);
+	}
+
+	private boolean isSkipped(Key key) {
+		return !this.skipped.isEmpty() && this.skipped.remove(key)
+				&& this.scheduler.nanoTime() - this.usedNanos < SKIP_NANOS && !this.work.isRunning(key);
+	}
+
+	/** Returns the keys whose gain is being repeated, because a listener has thrown. */
+	List<Key> failedGains() {
+		return this.watches.stream()
+			.filter((watch) -> watch.failedGains.get() > 0)
+			.map((watch) -> watch.key)
+			.distinct()
+			.toList();
+	}
+
+	/** Returns a modifiable copy of the watched keys and the first keys of jobs. */
+	Set<Key> knownKeys() {
+		Set<Key> keys = new TreeSet<>(this.jobKeys);
+		this.watches.forEach((watch) -> keys.add(watch.key));
+		return keys;
+	}
+
+	/** Passes on the key and a unique number of each listener call that is going on. */
+	void forEachCall(ObjLongConsumer<Key> action) {
+		for (Watch watch : this.watches) {
+			long call = watch.call;
+			if (call != 0) {
+				action.accept(watch.key, call);
+			}
+		}
+	}
+
+	/** Lets the listeners of some keys check whether the owner has changed. */
+	void announce(Predicate<Key> mayHaveMoved) {
+		for (Watch watch : this.watches) {
+			if (mayHaveMoved.test(watch.key)) {
+				watch.announcement.request();
+			}
+		}
+	}
+
+	@Override
+	public boolean owns(String key) {
+		Key wanted = Key.of(key);
+		boolean isOwner = !isSkipped(wanted) && this.work.owns(wanted);
+		// The first use may come from a trigger that has yet to fire on other instances.
+		if (isOwner && this.scheduler.nanoTime() - this.usedNanos < RunningWork.RECENT_NANOS) {
+			this.work.remember(wanted);
+		}
+		return isOwner;
+	}
+
+	@Override
+	public Optional<Member> ownerOf(String key) {
+		return Optional.ofNullable(this.work.ownerOf(Key.of(key)));
+	}
+
+	@Override
+	public Optional<Member> ownerOf(String service, String key) {
+		Objects.requireNonNull(key, "key");
+		Objects.requireNonNull(service, "service");
+		Assignment current = this.work.assignment();
+		if (current == null) {
+			return Optional.empty();
+		}
+		String name = Objects.requireNonNull(Names.normalizeService(service));
+		return KeyOwner.serviceOf(current.self()).equals(name) ? ownerOf(key)
+				: KeyOwner.among(candidatesOf(name), Key.of(key).name());
+	}
+
+	/**
+	 * A gateway asks for each request, so the members are filtered once for each view.
+	 */
+	@SuppressWarnings("ReferenceEquality") // an unchanged view is the same object
+	private List<Member> candidatesOf(String service) {
+		ClusterView latest = this.view.get();
+		Candidates known = this.candidates;
+		if (known == null || known.view != latest) {
+			known = new Candidates(latest, new ConcurrentHashMap<>());
+			this.candidates = known;
+		}
+		// The name may come from a request, so one without candidates is not kept.
+		return Objects.requireNonNullElse(known.byService.computeIfAbsent(service, (_) -> {
+			List<Member> found = KeyOwner.candidatesOf(latest, service);
+			return found.isEmpty() ? null : found;
+		}), List.of());
+	}
+
+	@Override
+	public boolean runIfOwner(String key, Runnable job) {
+		Objects.requireNonNull(job, "job");
+		Key wanted = Key.of(key);
+		if (this.jobKeys.size() < MAX_JOB_KEYS) {
+			this.jobKeys.add(wanted);
+		}
+		RunningWork.Item item = isSkipped(wanted) ? null : this.work.tryBegin(wanted);
+		if (item == null) {
+			warnIfStarting(wanted);
+			return false;
+		}
+		try {
+			return item.run(() -> {
+				job.run();
+				return true;
+			});
+		}
+		finally {
+			item.end();
+		}
+	}
+
+	/**
+	 * Unlike the call of a scheduled loop, one that holds up the start is not repeated.
+	 */
+	private void warnIfStarting(Key key) {
+		if (Thread.currentThread().threadId() == this.startingThreadId
+				&& (this.work.coordinator() == null || this.isUnready.getAsBoolean())
+				&& !this.hasWarnedOfStart.getAndSet(true)) {
+			LOGGER.warn("runIfOwner has skipped {}, because it was called while the application starts, and no instance"
+					+ " owns a key before it is ready. Use Ownership.watch instead", key);
+		}
+	}
+
+	@Override
+	public synchronized Subscription watch(String key, Consumer<? super OwnerChanged> listener) {
+		Watch watch = new Watch(key, Objects.requireNonNull(listener, "listener"));
+		if (this.watches.size() >= MAX_WATCHES) {
+			throw new GossipException.LimitReached("watches", "The key '" + key + "' cannot be watched, because there"
+					+ " already are " + MAX_WATCHES + " watches. Close some, or call owns(key) when you need to know");
+		}
+		this.watches.add(watch);
+		watch.announcement.request();
+		return watch;
+	}
+
+	@Override
+	public synchronized Subscription watch(String key) {
+		Subscription known = this.sharedWatches.get(key);
+		if (known == null) {
+			known = watch(key, this.subscribers::deliver);
+			this.sharedWatches.put(key, known);
+		}
+		return known;
+	}
+
+	@Override
+	public Subscription subscribe(Consumer<? super OwnerChanged> listener) {
+		return this.subscribers.subscribe(listener);
+	}
+
+	private synchronized void remove(Watch watch) {
+		this.watches.remove(watch);
+		this.sharedWatches.remove(watch.name, watch);
+	}
+
+	public OwnershipStatus status() {
+		Assignment current = this.work.assignment();
+		SortedMap<String, Optional<Member>> owners = new TreeMap<>();
+		knownKeys().forEach((key) -> owners.put(key.name(), Optional.ofNullable(this.work.ownerOf(key))));
+		if (current == null) {
+			return new OwnershipStatus("it is not a member of a cluster", null, owners);
+		}
+		return new OwnershipStatus(current.state().ineligibleReason(),
+				current.scopes().isEmpty() ? null : (Integer) current.candidates(), owners);
+	}
+
+	private record Candidates(ClusterView view, Map<String, List<Member>> byService) {
+	}
+
+	private final class Watch implements Subscription {
+
+		private final String name;
+
+		private final Key key;
+
+		private final Consumer<? super OwnerChanged> listener;
+
+		private final Callbacks.Lane lane = NodeOwnership.this.callbacks.newLane();
+
+		private final CoalescingTask announcement = new CoalescingTask(this.lane, this::announce);
+
+		/** How often in a row the listener has thrown at the current gain. */
+		private final AtomicInteger failedGains = new AtomicInteger();
+
+		private @Nullable Member announced;
+
+		/** Set from before the listener gains the key until it has handled its loss. */
+		private RunningWork.@Nullable Item held;
+
+		private long calls;
+
+		/** The number of the listener call that is going on, or 0. */
+		private volatile long call;
+
+		private volatile boolean isClosed;
+
+		private Watch(String name, Consumer<? super OwnerChanged> listener) {
+			this.name = name;
+			this.key = Key.of(name);
+			this.listener = listener;
+		}
+
+		private void announce() {
+			RunningWork.Item item = this.held;
+			if (item != null && (this.isClosed || !item.isPermitted())) {
+				this.failedGains.set(0);
+				tell(otherOwner(), false);
+				item.end();
+				item = null;
+			}
+			if (item == null && !this.isClosed) {
+				item = NodeOwnership.this.work.tryBeginListener(this.key);
+			}
+			this.held = item;
+			tell((item != null) ? item.begunUnder.self() : otherOwner(), item != null);
+		}
+
+		/**
+		 * Repeats a gain that has failed, after a loss that lets the listeners clean up.
+		 * The delay grows, because that also restarts the listeners that have not failed.
+		 */
+		private void repeatGainLater() {
+			RunningWork.Item item = this.held;
+			long delayNanos = Math.min(MIN_RETRY_DELAY.toNanos() << Math.min(this.failedGains.getAndIncrement(), 10),
+					MAX_RETRY_DELAY.toNanos());
+			// The spread keeps many keys from hitting a database together again.
+			var _ = this.lane.schedule(NodeOwnership.this.scheduler.random().nextLong(delayNanos / 4 * 3, delayNanos),
+					() -> {
+						if (Objects.equals(this.held, item)) {
+							tell(otherOwner(), false);
+							announce();
+						}
+					});
+		}
+
+		private @Nullable Member otherOwner() {
+			Assignment current = NodeOwnership.this.work.assignment();
+			Member owner = (current != null) ? current.ownerOf(this.key) : null;
+			return (current != null && current.self().equals(owner)) ? null : owner;
+		}
+
+		private void tell(@Nullable Member owner, boolean isLocal) {
+			if (!this.isClosed && !Objects.equals(owner, this.announced)) {
+				OwnerChanged change = new OwnerChanged(this.name, this.announced, owner, isLocal);
+				this.announced = owner;
+				this.call = ++this.calls;
+				int failures = this.lane.failures();
+				NodeOwnership.this.callbacks.invoke(this.listener, change);
+				this.call = 0;
+				if (isLocal && this.lane.failures() != failures) {
+					repeatGainLater();
+				}
+				else if (isLocal) {
+					this.failedGains.set(0);
+				}
+			}
+		}
+
+		@Override
+		public void close() {
+			this.isClosed = true;
+			remove(this);
+			this.announcement.request();
+		}
+
+	}
+
+}

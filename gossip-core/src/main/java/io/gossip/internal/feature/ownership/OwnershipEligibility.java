@@ -1,0 +1,297 @@
+package io.gossip.internal.feature.ownership;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this node is a candidate for keys during one of its runs. Before it
+ * becomes one, it must be <em>established</em>, which means that it has heard from every
+ * instance that may hold keys. An established peer can confirm that with its roster.
+ * Without one, this node waits for the settling time, in which it would hear of any other
+ * instance, and a cluster whose members have all just started waits until an older one
+ * would have found it. Only the node thread calls the methods.
+ */
+final class OwnershipEligibility {
+
+	private static final long FOREVER_NANOS = Long.MAX_VALUE / 2;
+
+	private final Scheduler scheduler;
+
+	private final OwnershipNode node;
+
+	private final Peers peers;
+
+	private final Warnings warnings;
+
+	private final boolean isEnabled;
+
+	private final long probeNanos;
+
+	private final long toleratedNanos;
+
+	private final long takeoverNanos;
+
+	/** Whether a running cluster may know this node's address from an earlier run. */
+	private final boolean isFindable;
+
+	/** The time within which such a cluster contacts a seed that is back. */
+	private final long discoveryNanos;
+
+	private final @Nullable QuorumLease lease;
+
+	private final long startedNanos;
+
+	private State state = State.UNUSED;
+
+	private int term;
+
+	/** The version that the peers must confirm before this node leaves its state. */
+	private long askedVersion;
+
+	private int members;
+
+	private long settledNanos;
+
+	/** Until then, this node's cluster is so young that an older one may yet find it. */
+	private long foundNanos;
+
+	private long usedNanos;
+
+	private long decidedNanos;
+
+	private long expiryNanos;
+
+	OwnershipEligibility(Scheduler scheduler, OwnershipNode node, Peers peers, Warnings warnings, GossipConfig config,
+			boolean isFindable) {
+		int quorum = config.get(Settings.QUORUM);
+		this.scheduler = scheduler;
+		this.node = node;
+		this.peers = peers;
+		this.warnings = warnings;
+		this.isEnabled = config.get(Settings.OWNERSHIP_ENABLED);
+		this.probeNanos = config.get(Settings.PROBE_INTERVAL).toNanos();
+		this.toleratedNanos = Math.max(config.get(Settings.TOLERATED_PAUSE).toNanos(), 2 * this.probeNanos);
+		this.takeoverNanos = takeoverNanos(config);
+		this.isFindable = isFindable;
+		this.discoveryNanos = config.get(AdvancedSettings.HEALING_INTERVAL).toNanos() + this.probeNanos;
+		this.startedNanos = scheduler.nanoTime();
+		this.lease = (quorum > 1) ? new QuorumLease(this.startedNanos, quorum, this.probeNanos, node) : null;
+		this.settledNanos = this.startedNanos;
+		this.foundNanos = this.startedNanos;
+	}
+
+	/** Returns the settling time, and with a quorum also that in which a lease ends. */
+	static long takeoverNanos(GossipConfig config) {
+		int intervals = (config.get(Settings.QUORUM) > 1) ? QuorumLease.INTERVALS : 0;
+		return config.get(Settings.SETTLING_TIME)
+			.plus(config.get(Settings.PROBE_INTERVAL).multipliedBy(intervals))
+			.toNanos();
+	}
+
+	State state() {
+		return this.state;
+	}
+
+	int term() {
+		return this.term;
+	}
+
+	/** Returns when the last decision is too old to act on. */
+	long expiryNanos() {
+		return this.expiryNanos;
+	}
+
+	/** Returns when this node stops waiting for an established peer. */
+	long settledNanos() {
+		return (this.foundNanos - this.settledNanos > 0) ? this.foundNanos : this.settledNanos;
+	}
+
+	void joined(long nowNanos) {
+		this.members = this.node.view().size();
+		if (this.members > 1 || this.lease != null) {
+			settleUntil(nowNanos + this.takeoverNanos);
+		}
+		if (this.isFindable) {
+			this.foundNanos = nowNanos + this.discoveryNanos - clusterAgeNanos(nowNanos);
+		}
+	}
+
+	void onView(long nowNanos) {
+		int before = this.members;
+		this.members = this.node.view().size();
+		if (nowNanos - this.foundNanos < 0 && this.members > before) {
+			settleUntil(nowNanos + this.takeoverNanos);
+			if (clusterAgeNanos(nowNanos) >= this.discoveryNanos) {
+				this.foundNanos = nowNanos;
+			}
+		}
+	}
+
+	/** Moves to the next state. It is only called once the application uses ownership. */
+	void decide(long nowNanos, boolean isDraining) {
+		if (!this.isEnabled) {
+			this.state = State.DECLINED;
+			return;
+		}
+		if (this.state == State.UNUSED) {
+			this.usedNanos = nowNanos;
+			ask(State.SETTLING);
+		}
+		else if (nowNanos - this.decidedNanos > this.toleratedNanos && !isSolitary()) {
+			onStall(nowNanos);
+		}
+		this.decidedNanos = nowNanos;
+		long leaseNanos = (this.lease != null) ? this.lease.renew(nowNanos, !this.state.isEstablished())
+				: FOREVER_NANOS;
+		this.expiryNanos = nowNanos + Math.min(leaseNanos, isSolitary() ? FOREVER_NANOS : this.toleratedNanos);
+		if (leaseNanos <= 0) {
+			onNoQuorum(nowNanos);
+			return;
+		}
+		if (this.node.lacksSnapshot()) {
+			settleUntil(nowNanos + this.takeoverNanos);
+			this.state = State.NO_SNAPSHOT;
+			return;
+		}
+		if (this.state == State.NO_QUORUM || this.state == State.NO_SNAPSHOT) {
+			ask(State.SETTLING);
+		}
+		if (this.state == State.SETTLING && !isEstablished(nowNanos)) {
+			return;
+		}
+		if (isDraining || !this.node.view().isAvailable(this.node.self())) {
+			this.state = isDraining ? State.DRAINING : State.UNAVAILABLE;
+		}
+		else if (this.state == State.UNAVAILABLE) {
+			// As long as a peer does not answer, the keys are better left where they are.
+			ask(State.CONFIRMING);
+		}
+		if (this.state.awaitsPeers() && this.peers.haveConfirmed(nowNanos, this.askedVersion)) {
+			this.state = State.ELIGIBLE;
+			this.term++;
+		}
+	}
+
+	private void ask(State waiting) {
+		this.state = waiting;
+		this.askedVersion = this.peers.askAll();
+	}
+
+	private boolean isEstablished(long nowNanos) {
+		return this.peers.haveConfirmed(nowNanos, this.askedVersion) && this.peers.findBetterInformed() == null
+				&& (this.peers.isAnyEstablished() || nowNanos - settledNanos() >= 0);
+	}
+
+	private void onStall(long nowNanos) {
+		if (this.state == State.ELIGIBLE) {
+			this.warnings.raise(Warning.STALLED_AS_OWNER, "This process was stalled for about "
+					+ TimeUnit.NANOSECONDS.toMillis(nowNanos - this.decidedNanos)
+					+ " ms, which is longer than gossip.failure-detection.tolerated-pause. It starts no"
+					+ " singleton jobs or sharded work until it knows that no other instance has taken them over."
+					+ " Check its CPU limit and garbage collection.");
+		}
+		// The others learn that this node is back when it sends its next probe.
+		settleUntil(nowNanos + this.probeNanos + this.takeoverNanos);
+		ask(State.SETTLING);
+	}
+
+	private void onNoQuorum(long nowNanos) {
+		// Right after the first use, the lease is missing only because nobody has asked.
+		if (this.state.isEstablished() || nowNanos - this.usedNanos > this.probeNanos) {
+			settleUntil(nowNanos + this.takeoverNanos);
+		}
+		this.state = State.NO_QUORUM;
+	}
+
+	/** Returns for how long the oldest member has been running, up to a day. */
+	private long clusterAgeNanos(long nowNanos) {
+		Instant now = this.scheduler.now();
+		long ageMillis = this.node.view()
+			.members()
+			.stream()
+			.filter((member) -> !member.equals(this.node.self()))
+			.mapToLong((member) -> ageMillis(member, now))
+			.max()
+			.orElse(0);
+		return Math.max(nowNanos - this.startedNanos, TimeUnit.MILLISECONDS.toNanos(ageMillis));
+	}
+
+	private static long ageMillis(Member member, Instant now) {
+		long dayMillis = TimeUnit.DAYS.toMillis(1);
+		try {
+			// The start time is rounded down to a second.
+			Instant started = Instant.parse(member.metadata().getOrDefault(ServiceMetadata.STARTED, "")).plusSeconds(1);
+			return Math.min(Duration.between(started, now).toMillis(), dayMillis);
+		}
+		catch (DateTimeException | ArithmeticException ex) {
+			return dayMillis;
+		}
+	}
+
+	private void settleUntil(long endNanos) {
+		if (endNanos - this.settledNanos > 0) {
+			this.settledNanos = endNanos;
+		}
+	}
+
+	/** Returns whether nobody else can have this node's keys, as in most tests. */
+	boolean isSolitary() {
+		return !this.isFindable && this.members <= 1;
+	}
+
+	/** The states of a node. In those from {@link #UNAVAILABLE} on, it is established. */
+	enum State {
+
+		UNUSED("it uses neither ownership nor scheduled jobs"),
+
+		DECLINED("it declines ownership"),
+
+		NO_QUORUM("fewer instances of its service answer than gossip.ownership.quorum requires"),
+
+		NO_SNAPSHOT("it has not received the members and values of the cluster"),
+
+		SETTLING("it is waiting to hear from all instances that may own keys"),
+
+		UNAVAILABLE("it is not ready, out of service or revoked"),
+
+		DRAINING("it is shutting down"),
+
+		CONFIRMING("it is waiting for the other instances to answer"),
+
+		ELIGIBLE(null);
+
+		private final @Nullable String ineligibleReason;
+
+		State(@Nullable String ineligibleReason) {
+			this.ineligibleReason = ineligibleReason;
+		}
+
+		/** Returns the end of "... owns no keys, because ...", or null. */
+		@Nullable String ineligibleReason() {
+			return this.ineligibleReason;
+		}
+
+		/** Returns whether the node becomes a candidate only when its peers answer. */
+		boolean awaitsPeers() {
+			return this == SETTLING || this == CONFIRMING;
+		}
+
+		boolean isEstablished() {
+			return compareTo(UNAVAILABLE) >= 0;
+		}
+
+	}
+
+}

@@ -1,0 +1,268 @@
+package io.gossip.internal.feature.ownership;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
+import io.gossip.internal.feature.jobs.JobOwners;
+import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs handovers, and warns when a key or job stays unserved. Only the node thread calls
+ * the methods.
+ */
+final class OwnershipMonitor {
+
+	private static final String IDLE_BECAUSE = "This instance runs no singleton jobs and owns no keys, because ";
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
+	/** Starts, handovers and failovers are over well within this time. */
+	private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+	private final OwnershipContext context;
+
+	private final OwnershipNode node;
+
+	private final Peers peers;
+
+	private final OwnershipEligibility eligibility;
+
+	/** Since when each problem has lasted. */
+	private final Map<Problem, Long> sinceNanos = new LinkedHashMap<>();
+
+	/** The texts of the problems that the current check has found. */
+	private final Map<Problem, Supplier<String>> found = new LinkedHashMap<>();
+
+	private boolean hasExplainedWait;
+
+	OwnershipMonitor(OwnershipContext context, OwnershipNode node, Peers peers, OwnershipEligibility eligibility) {
+		this.context = context;
+		this.node = node;
+		this.peers = peers;
+		this.eligibility = eligibility;
+	}
+
+	void onAssignment(@Nullable Assignment previous, Assignment next) {
+		Set<Key> keys = this.context.keys().knownKeys();
+		keys.addAll(this.context.jobKeys());
+		Map<String, List<Key>> changes = new TreeMap<>();
+		for (Key key : keys) {
+			String change = describeChange(key, previous, next);
+			if (change != null) {
+				changes.computeIfAbsent(change, (absent) -> new ArrayList<>()).add(key);
+			}
+		}
+		changes.forEach((change, changed) -> LOGGER.info("{} {}", change, Key.list(changed)));
+	}
+
+	private static @Nullable String describeChange(Key key, @Nullable Assignment previous, Assignment next) {
+		boolean wasGranted = previous != null && previous.isGranted(key);
+		Member assignee = next.assignee(key);
+		if (next.isGranted(key)) {
+			return wasGranted ? null : "Taking over";
+		}
+		if (wasGranted && !next.isAssigned(key)) {
+			return (assignee != null) ? "Letting " + assignee.name() + " take over" : "Giving up";
+		}
+		Member holder = findHolder(key, next);
+		return (holder != null && (previous == null || findHolder(key, previous) == null))
+				? "Waiting until " + holder.name() + " has finished its work on" : null;
+	}
+
+	/** Returns the instance that keeps this node from a key which is assigned to it. */
+	private static @Nullable Member findHolder(Key key, Assignment assignment) {
+		return assignment.present()
+			.filter((rival) -> rival.statement().busy().contains(key) && assignment.isAssigned(key))
+			.map(Assignment.Rival::member)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/** Raises the warnings whose cause has lasted, and clears those that are over. */
+	void check(Assignment assignment, boolean isDraining) {
+		if (!isDraining) {
+			explainWait(assignment);
+			checkEligibility(assignment);
+			checkHandovers(assignment);
+			checkListeners();
+			for (Key job : this.context.jobKeys()) {
+				checkJob(job, assignment);
+			}
+		}
+		long nowNanos = this.context.scheduler().nanoTime();
+		Warnings warnings = this.context.warnings();
+		for (Problem problem : List.copyOf(this.sinceNanos.keySet())) {
+			if (!this.found.containsKey(problem)) {
+				this.sinceNanos.remove(problem);
+				warnings.clear(problem.kind, problem.subject);
+			}
+		}
+		this.found.forEach((problem, text) -> {
+			long since = this.sinceNanos.computeIfAbsent(problem, (absent) -> nowNanos);
+			if (problem.isCertain || nowNanos - since >= WARN_AFTER_NANOS) {
+				warnings.raise(problem.kind, problem.subject, text.get());
+			}
+		});
+		this.found.clear();
+	}
+
+	private void add(Warning kind, String subject, Supplier<String> text) {
+		this.found.put(new Problem(kind, subject, false), text);
+	}
+
+	/** Says once why the first instances of a service do nothing for a while. */
+	private void explainWait(Assignment assignment) {
+		long seconds = Math.round((this.eligibility.settledNanos() - this.context.scheduler().nanoTime()) / 1e9);
+		if (!this.hasExplainedWait && assignment.state() == OwnershipEligibility.State.SETTLING
+				&& assignment.term() == 0 && seconds > 0 && this.peers.areUpToDate()
+				&& !this.peers.isAnyEstablished()) {
+			this.hasExplainedWait = true;
+			LOGGER.info("Waiting about {} s before running jobs or owning keys, because an older instance of this"
+					+ " service, which this one has not found yet, could be doing that work", seconds);
+		}
+	}
+
+	private void checkEligibility(Assignment assignment) {
+		OwnershipEligibility.State state = assignment.state();
+		boolean hasBeenCandidate = assignment.term() > 0;
+		Member informed = (state == OwnershipEligibility.State.SETTLING) ? this.peers.findBetterInformed() : null;
+		if (state == OwnershipEligibility.State.NO_QUORUM) {
+			this.found.put(new Problem(Warning.OWNS_NOTHING, "quorum", hasBeenCandidate),
+					() -> IDLE_BECAUSE + "fewer than " + this.context.config().get(Settings.QUORUM)
+							+ " instances of its service answer, itself included. Start more instances, check the"
+							+ " network between them, or lower gossip.ownership.quorum.");
+		}
+		else if (informed != null) {
+			add(Warning.OWNS_NOTHING, "roster", () -> IDLE_BECAUSE + informed.name()
+					+ " knows of an instance that this one cannot see. Compare the views of the two.");
+		}
+		else if (state == OwnershipEligibility.State.UNAVAILABLE && !hasBeenCandidate
+				&& this.node.self().metadata().containsKey(ServiceMetadata.NOT_READY)) {
+			add(Warning.OWNS_NOTHING, "ready",
+					() -> IDLE_BECAUSE + "it has not become ready. A Spring Boot application"
+							+ " is ready once all its runners have returned and its readiness checks pass. If only the"
+							+ " owner of a key is to be ready, set gossip.discovery.readiness=false.");
+		}
+		// A solitary node that declines ownership is a test that has turned its jobs off.
+		else if (assignment.candidates() == 0 && (state == OwnershipEligibility.State.UNAVAILABLE
+				|| (state == OwnershipEligibility.State.DECLINED && !this.eligibility.isSolitary()))) {
+			add(Warning.OWNS_NOTHING, "nobody",
+					() -> "No instance of this service can own keys, so its singleton jobs do not run."
+							+ " This instance cannot, because " + state.ineligibleReason()
+							+ ". Bring an instance into service.");
+		}
+	}
+
+	private void checkHandovers(Assignment assignment) {
+		for (Member silent : this.peers.silent()) {
+			boolean isWaiting = assignment.state().awaitsPeers();
+			add(isWaiting ? Warning.OWNS_NOTHING : Warning.HANDOVER_HANGS, silent.name(),
+					() -> (isWaiting ? describeStandstill(assignment) : "Keys and jobs cannot be handed over")
+							+ ", because " + silent.name()
+							+ " is a member but has not answered this instance for 30 s. Check whether TCP passes"
+							+ " in both directions, since the fault may be on either side. Stop that member only if"
+							+ " its process hangs.");
+		}
+		// A scheduled job may take long, and is reported only once it is overdue.
+		assignment.present()
+			.forEach((rival) -> rival.statement()
+				.busy()
+				.stream()
+				.filter((key) -> assignment.isAssigned(key) && !key.isJob())
+				.forEach((key) -> add(Warning.HANDOVER_HANGS, key.toString(),
+						() -> "The handover of " + key + " to this instance hangs, because a job or listener of "
+								+ rival.member().name() + " has been working on it for more than 30 s since it moved."
+								+ " If that is not normal, take a thread dump there, and restart it.")));
+		for (RunningWork.Item item : this.context.work().items()) {
+			if (!item.isListener && !assignment.isAssigned(item.key) && !item.key.isJob()) {
+				add(Warning.HANDOVER_HANGS, item.key.toString(),
+						() -> "The handover of " + item.key + " hangs, because its job is still running here more than"
+								+ " 30 s after it moved. If that is not normal, take a thread dump, and restart this"
+								+ " instance.");
+			}
+		}
+	}
+
+	/** An instance starts no work while it cannot rule out that a peer does it. */
+	private String describeStandstill(Assignment assignment) {
+		List<Key> jobs = this.context.jobKeys();
+		return "This instance cannot " + (jobs.isEmpty() ? "own keys" : "run " + Key.list(jobs))
+				+ ((assignment.candidates() == 0) ? ", and knows of no other instance that can" : "");
+	}
+
+	private void checkListeners() {
+		this.context.keys()
+			.forEachCall((key, call) -> add(Warning.HANDOVER_HANGS, key + " " + call,
+					() -> "A listener for " + key + " has not returned for 30 s, so the key can neither be handed over"
+							+ " nor taken up. Let the listener hand long work to another thread."));
+		List<Key> failed = this.context.keys().failedGains();
+		if (!failed.isEmpty()) {
+			this.found.put(new Problem(Warning.HANDOVER_HANGS, "failed gains", true),
+					() -> "A listener threw an exception when this instance gained " + Key.list(failed)
+							+ ", so that work may not be running. The gain is repeated, at least once a minute, until"
+							+ " the listeners succeed. See the log for the cause.");
+		}
+	}
+
+	private boolean isWithinUsualDuration(Instant since, JobRecord record) {
+		return this.context.scheduler().now().isBefore(since.plus(record.usualDuration().multipliedBy(2)));
+	}
+
+	/** Only the instance that should run a job warns, or all if there is none. */
+	private void checkJob(Key key, Assignment assignment) {
+		JobRecord record = this.context.work().recordOf(key.name());
+		JobOwners.Placement placement = new JobPlacements.OfJob(assignment, key);
+		Instant due = (record != null) ? this.context.overview().deadlineOf(record, placement) : null;
+		boolean isOrphaned = assignment.assignee(key) == null && assignment.candidates() > 0;
+		if (record == null || due == null || isWithinUsualDuration(due, record)
+				|| !(assignment.isAssigned(key) || isOrphaned)) {
+			return;
+		}
+		add(Warning.JOB_OVERDUE, key + " " + due, () -> {
+			JobRecord last = this.context.overview().lastRun(record);
+			String cause = "its handover to this instance has not finished. See the other warnings.";
+			if (isOrphaned && assignment.self().metadata().containsKey(ServiceMetadata.VALUES)) {
+				cause = "it may be paused, and this instance cannot read the table that would say so. Bring the"
+						+ " database back.";
+			}
+			else if (isOrphaned) {
+				cause = "no instance that declares it can own it. Bring one into service.";
+			}
+			else if (placement.isRunning(last)) {
+				cause = "its run for " + last.givenTime() + " is still going on at " + last.runner()
+						+ ". If that is not normal, take a thread dump there, and restart that instance.";
+			}
+			else if (assignment.isGranted(key)) {
+				cause = "its schedule does not yield a time. Check the function that computes it.";
+			}
+			return "The " + key + " has been due since " + due + ", but " + cause;
+		});
+	}
+
+	/**
+	 * Something that may become a warning.
+	 *
+	 * @param kind the warning
+	 * @param subject tells apart several problems of one kind
+	 * @param isCertain whether it is a fault at once, instead of only if it lasts
+	 */
+	private record Problem(Warning kind, String subject, boolean isCertain) {
+
+	}
+
+}

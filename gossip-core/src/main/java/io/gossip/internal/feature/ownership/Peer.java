@@ -1,0 +1,123 @@
+package io.gossip.internal.feature.ownership;
+
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The exchange of reports with one start of another member, which is an instance of this
+ * node's service or one of its {@linkplain JobRecordBackups backups}. All versions but
+ * {@link #heardVersion} are those of this node's reports.
+ */
+final class Peer {
+
+	/**
+	 * How long this node waits for the first answer of a member that takes no part. Such
+	 * a member holds nothing, but it may have records, or be just about to take part.
+	 */
+	private static final long FIRST_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+	/** How often a statement is repeated, so that a forged one does not last. */
+	private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	final boolean isBackup;
+
+	/**
+	 * The version at which this node met the peer. What it had claimed before needs no
+	 * confirmation, because the newcomer asks before it takes anything.
+	 */
+	final long metVersion;
+
+	private final long metNanos;
+
+	Member member;
+
+	/** The peer's last statement, or null before its first report. */
+	@Nullable Statement heard;
+
+	long heardVersion;
+
+	/** This node's current statement for the peer. */
+	Statement told = Statement.NONE;
+
+	/**
+	 * Until it has confirmed this version, the peer gets the statement and all records.
+	 */
+	long fullVersion;
+
+	/** The version that the peer has to confirm. */
+	long dueVersion;
+
+	long confirmedVersion;
+
+	/**
+	 * A version that the peer has just confirmed although this node never sent it, or 0.
+	 */
+	long forgedVersion;
+
+	/** The number of reports since the last confirmation. */
+	int unanswered;
+
+	long sentNanos;
+
+	/** When the last report with the statement was sent. */
+	long fullSentNanos;
+
+	boolean wantsReply;
+
+	/** The member through which reports also travel, or null if the direct way works. */
+	@Nullable Member relay;
+
+	/** When the settling time ends, once the peer has gone without confirming. */
+	long settledNanos;
+
+	Peer(Member member, boolean isBackup, long nowNanos, long version) {
+		this.member = member;
+		this.isBackup = isBackup;
+		this.metNanos = nowNanos;
+		this.metVersion = version;
+		this.fullVersion = version;
+		this.dueVersion = version;
+	}
+
+	boolean is(Member other) {
+		return this.member.equals(other) && this.member.startId() == other.startId();
+	}
+
+	Statement statement() {
+		return (this.heard != null) ? this.heard : Statement.NONE;
+	}
+
+	/** Returns whether the peer uses ownership, so that it may hold or want keys. */
+	boolean takesPart() {
+		return !this.isBackup && (Role.of(this.member).takesPart() || !statement().scopes().isEmpty());
+	}
+
+	/** Returns whether this node cannot do without the peer's confirmation. */
+	boolean isAwaited(long nowNanos) {
+		return takesPart() || (this.heard == null && nowNanos - this.metNanos < FIRST_ANSWER_NANOS);
+	}
+
+	boolean isBehind() {
+		return this.confirmedVersion < this.dueVersion;
+	}
+
+	boolean isRefreshDue(long nowNanos) {
+		return takesPart() && !isBehind() && nowNanos - this.fullSentNanos >= REFRESH_NANOS;
+	}
+
+	/** Returns whether a report had to be repeated, and there still is no answer. */
+	boolean isSilent() {
+		return isBehind() && this.unanswered > 1;
+	}
+
+	/** Only one report waits for its confirmation at a time, so that changes add up. */
+	boolean isReportDue(long nowNanos) {
+		int doublings = Math.min(this.unanswered - 1, takesPart() ? 2 : 7);
+		return isBehind() && (this.unanswered == 0 || nowNanos - this.sentNanos >= RETRY_NANOS << doublings);
+	}
+
+}

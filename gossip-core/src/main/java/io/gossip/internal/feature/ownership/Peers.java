@@ -1,0 +1,331 @@
+package io.gossip.internal.feature.ownership;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
+import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges statements and the records of jobs with the other instances of this node's
+ * service, and records with its backups. A node that takes part repeats each report until
+ * it is confirmed. Any other node only answers. Only the node thread calls the methods.
+ */
+final class Peers {
+
+	/** After this many reports without an answer, the next ones also try a relay. */
+	private static final int DIRECT_ATTEMPTS = 2;
+
+	private final OwnershipNode node;
+
+	private final ReportChannel channel;
+
+	private final JobMemory memory;
+
+	private final String service;
+
+	private final long takeoverNanos;
+
+	private final boolean hasQuorum;
+
+	private final Map<NodeId, Peer> present = new TreeMap<>();
+
+	/** The peers that have gone without confirming, until their settling time is over. */
+	private final List<Peer> gone = new ArrayList<>();
+
+	/** The version at which this node last wrote the record of each job. */
+	private final Map<String, Long> written = new TreeMap<>();
+
+	/** It stays the same object while it is equal, which makes comparisons cheap. */
+	private Set<NodeId> roster = Set.of();
+
+	private long version;
+
+	Peers(OwnershipNode node, ReportChannel channel, JobMemory memory, String service, GossipConfig config) {
+		this.node = node;
+		this.channel = channel;
+		this.memory = memory;
+		this.service = service;
+		this.takeoverNanos = OwnershipEligibility.takeoverNanos(config);
+		this.hasQuorum = config.get(Settings.QUORUM) > 1;
+	}
+
+	boolean isEmpty() {
+		return this.present.isEmpty() && this.gone.isEmpty();
+	}
+
+	/**
+	 * Follows the view.
+	 * @param takesPart whether to contact all instances of the service
+	 * @param hasJobs whether to contact its backups too
+	 */
+	void scan(long nowNanos, boolean takesPart, boolean hasJobs) {
+		ClusterView view = this.node.view();
+		List<Member> backups = hasJobs ? JobRecordBackups.of(view, this.service) : List.of();
+		for (Peer peer : List.copyOf(this.present.values())) {
+			MemberStatus status = view.find(peer.member.id()).filter((each) -> peer.is(each.member())).orElse(null);
+			if (status != null) {
+				peer.member = status.member();
+			}
+			if (status == null || !status.state().isLive() || !isReachable(peer.member)
+					|| (peer.isBackup && !backups.contains(peer.member))) {
+				onGone(nowNanos, peer, (status != null) ? status.state() : null);
+			}
+		}
+		if (takesPart) {
+			Stream
+				.concat(view.membersOf(this.service).stream().map(MemberStatus::member).filter(this::isInstance),
+						backups.stream())
+				.filter(this::isReachable)
+				.forEach((member) -> meet(nowNanos, member));
+		}
+	}
+
+	private boolean isInstance(Member member) {
+		return !member.equals(this.node.self()) && KeyOwner.serviceOf(member).equals(this.service);
+	}
+
+	private boolean isReachable(Member member) {
+		return !this.node.view().unreachableZones().contains(member.zone());
+	}
+
+	private void onGone(long nowNanos, Peer peer, @Nullable MemberState state) {
+		this.present.remove(peer.member.id());
+		// Behind a partition, a peer can become a candidate for as long as its lease
+		// lasts.
+		boolean mayHaveLease = this.hasQuorum && state != null && state != MemberState.LEFT;
+		if (peer.takesPart() && (peer.heard == null || peer.heard.mayHoldKeys() || mayHaveLease)) {
+			peer.settledNanos = nowNanos + this.takeoverNanos;
+			this.gone.add(peer);
+			// Its last records may have reached this node, but not its successor.
+			this.present.values().forEach(this::tellEverything);
+		}
+	}
+
+	private Peer meet(long nowNanos, Member member) {
+		return this.present.computeIfAbsent(member.id(), (absent) -> {
+			Peer peer = this.gone.stream()
+				.filter((each) -> each.is(member))
+				.findFirst()
+				.orElseGet(() -> new Peer(member, !isInstance(member), nowNanos, nextVersion()));
+			this.gone.remove(peer);
+			peer.member = member;
+			peer.unanswered = 0;
+			return peer;
+		});
+	}
+
+	private void tellEverything(Peer peer) {
+		peer.fullVersion = nextVersion();
+		peer.dueVersion = peer.fullVersion;
+	}
+
+	/** Forgets the peers whose settling time is over. */
+	void settle(long nowNanos) {
+		this.gone.removeIf((peer) -> nowNanos - peer.settledNanos >= 0);
+	}
+
+	/** Returns a version that only the reports from now on reach. */
+	long nextVersion() {
+		return ++this.version;
+	}
+
+	/** Requests a fresh confirmation from every peer, and returns the version for it. */
+	long askAll() {
+		long asked = nextVersion();
+		this.present.values().forEach((peer) -> peer.dueVersion = asked);
+		return asked;
+	}
+
+	/** Remembers a record of this node, and returns the version that carries it. */
+	long write(JobRecord record) {
+		this.memory.merge(this.service, record);
+		long asked = askAll();
+		this.written.put(record.id(), asked);
+		return asked;
+	}
+
+	/** Applies a report about this node's service, except for its records. */
+	void onReport(long nowNanos, ReportChannel.Delivery delivery) {
+		Member sender = delivery.sender();
+		OwnershipReport report = delivery.report();
+		if (!isReachable(sender) || !(isInstance(sender) || this.present.containsKey(sender.id()))) {
+			return;
+		}
+		Peer peer = meet(nowNanos, sender);
+		peer.wantsReply |= report.wantsReply();
+		peer.relay = delivery.relay();
+		// After a forged report with a huge version, all real ones would look old to
+		// the peer. A report that names that version as its base replaces it.
+		peer.forgedVersion = (report.confirmed() > this.version) ? report.confirmed() : 0;
+		if (peer.forgedVersion != 0) {
+			tellEverything(peer);
+		}
+		// A base is unknown if this node had given the sender up, and the reply says so.
+		if (report.base() > peer.heardVersion
+				|| (report.base() < peer.heardVersion && report.version() <= peer.heardVersion)) {
+			return;
+		}
+		peer.heardVersion = report.version();
+		peer.heard = (report.statement() != null && !peer.isBackup) ? report.statement() : peer.statement();
+		if (report.confirmed() != peer.confirmedVersion && report.confirmed() <= this.version) {
+			peer.confirmedVersion = report.confirmed();
+			peer.unanswered = 0;
+		}
+	}
+
+	/**
+	 * Sends the reports that are due.
+	 * @param takesPart whether this node needs confirmations itself
+	 * @param recent supplies the keys of others that this node has recently run
+	 */
+	void report(long nowNanos, Statement own, boolean takesPart, Supplier<Set<Key>> recent) {
+		if (own.isEstablished()) {
+			updateRoster();
+		}
+		for (Peer peer : this.present.values()) {
+			Statement statement = (takesPart && !peer.isBackup) ? adapt(own, peer, recent) : Statement.NONE;
+			if (!statement.equals(peer.told) || (takesPart && peer.isRefreshDue(nowNanos))) {
+				peer.told = statement;
+				tellEverything(peer);
+			}
+			boolean isDue = takesPart && peer.isReportDue(nowNanos);
+			if (isDue && peer.heard == null) {
+				this.node.introduceTo(peer.member);
+			}
+			if (isDue && !peer.wantsReply && peer.unanswered >= DIRECT_ATTEMPTS && peer.takesPart()) {
+				peer.relay = chooseRelay(peer);
+			}
+			if (isDue || peer.wantsReply) {
+				send(nowNanos, peer, takesPart && peer.isBehind());
+			}
+		}
+	}
+
+	private Statement adapt(Statement own, Peer peer, Supplier<Set<Key>> recent) {
+		Set<Key> busy = own.busy();
+		if (peer.statement().isFirstUse()) {
+			busy = new TreeSet<>(busy);
+			busy.addAll(recent.get());
+		}
+		boolean needsRoster = !peer.statement().scopes().isEmpty() && !peer.statement().isEstablished();
+		return own.with(busy, (needsRoster && own.isEstablished()) ? this.roster : Set.of());
+	}
+
+	private void updateRoster() {
+		Set<NodeId> current = new TreeSet<>();
+		all().filter(Peer::takesPart).forEach((peer) -> current.add(peer.member.id()));
+		if (!current.equals(this.roster)) {
+			this.roster = current;
+		}
+	}
+
+	private @Nullable Member chooseRelay(Peer peer) {
+		List<Member> others = this.node.view()
+			.members()
+			.stream()
+			.filter((member) -> !member.equals(peer.member) && !member.equals(this.node.self()))
+			.toList();
+		return others.isEmpty() ? null : others.get(peer.unanswered % others.size());
+	}
+
+	private void send(long nowNanos, Peer peer, boolean wantsReply) {
+		boolean isFull = peer.confirmedVersion < peer.fullVersion;
+		List<JobRecord> records = this.memory.all(this.service)
+			.stream()
+			.filter((record) -> isFull || this.written.getOrDefault(record.id(), 0L) > peer.confirmedVersion)
+			.toList();
+		this.channel.send(peer.member, peer.relay,
+				new OwnershipReport(this.service, nextVersion(), Math.max(peer.confirmedVersion, peer.forgedVersion),
+						peer.heardVersion, wantsReply, (isFull && !peer.isBackup) ? peer.told : null, records));
+		peer.wantsReply = false;
+		if (isFull) {
+			peer.fullSentNanos = nowNanos;
+		}
+		if (wantsReply) {
+			peer.unanswered++;
+			peer.sentNanos = nowNanos;
+		}
+	}
+
+	private Stream<Peer> all() {
+		return Stream.concat(this.present.values().stream(), this.gone.stream());
+	}
+
+	/** Returns whether every peer that may hold or want keys has confirmed a version. */
+	boolean haveConfirmed(long nowNanos, long asked) {
+		return all().noneMatch((peer) -> peer.isAwaited(nowNanos) && peer.confirmedVersion < asked);
+	}
+
+	/** Returns the latest version whose claims all peers are known to respect. */
+	long respectedVersion(long nowNanos) {
+		return all().filter((peer) -> peer.isAwaited(nowNanos))
+			.mapToLong((peer) -> Math.max(peer.confirmedVersion, peer.metVersion))
+			.min()
+			.orElse(Long.MAX_VALUE);
+	}
+
+	/** Returns whether every peer that answers at all has confirmed a version. */
+	boolean haveReceived(long asked) {
+		return this.present.values().stream().allMatch((peer) -> peer.confirmedVersion >= asked || peer.isSilent());
+	}
+
+	/** Returns whether the peers have everything that they need from this node. */
+	boolean areUpToDate() {
+		return this.present.values()
+			.stream()
+			.allMatch((peer) -> !peer.isBehind() || (peer.isSilent() && !peer.takesPart()));
+	}
+
+	/** Returns a peer that knows of an instance which this node does not see, or null. */
+	@Nullable Member findBetterInformed() {
+		return this.present.values()
+			.stream()
+			.filter((peer) -> peer.statement()
+				.roster()
+				.stream()
+				.anyMatch((id) -> !this.present.containsKey(id) && !id.equals(this.node.self().id())))
+			.map((peer) -> peer.member)
+			.findFirst()
+			.orElse(null);
+	}
+
+	boolean isAnyEstablished() {
+		return this.present.values().stream().anyMatch((peer) -> peer.statement().isEstablished());
+	}
+
+	List<Member> silent() {
+		return this.present.values()
+			.stream()
+			.filter((peer) -> peer.takesPart() && peer.isSilent())
+			.map((peer) -> peer.member)
+			.toList();
+	}
+
+	List<Assignment.Rival> rivals() {
+		return all().filter(Peer::takesPart)
+			.map((peer) -> new Assignment.Rival(peer.member, peer.statement(), this.gone.contains(peer)))
+			.toList();
+	}
+
+	/** Returns when the settling time of each peer that has gone is over. */
+	LongStream settledNanos() {
+		return this.gone.stream().mapToLong((peer) -> peer.settledNanos);
+	}
+
+}

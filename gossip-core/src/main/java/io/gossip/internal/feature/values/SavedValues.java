@@ -1,0 +1,321 @@
+package io.gossip.internal.feature.values;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberStatus;
+import io.gossip.ServiceMetadata;
+import io.gossip.Subscription;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves the cluster values of one run, with a {@link ValueSaver} for each store. Only the
+ * node thread calls the methods, unless noted.
+ */
+public final class SavedValues {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
+
+	/** Lets received changes gather, and lets their writer save them first. */
+	private static final Duration DELAY = Duration.ofMillis(100);
+
+	/**
+	 * The instances of a service look at their database this far apart, so that all but
+	 * the first find nothing left to write.
+	 */
+	private static final Duration TURN = Duration.ofSeconds(1);
+
+	private static final Duration DATABASE_RETRY_DELAY = Duration.ofSeconds(2);
+
+	/** How often the table is compared, and the longest backoff after its refusals. */
+	private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(30);
+
+	private static final Duration FILE_RETRY_DELAY = Duration.ofSeconds(10);
+
+	private static final Duration LAST_SAVE_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final String CHOICES = "Set gossip.values.store=jdbc, or put gossip.node.state-directory on a"
+			+ " persistent volume. If another service saves the values, or they need"
+			+ " not last, set gossip.values.store=memory. A service with rare jobs needs a store of its own, for"
+			+ " their last runs.";
+
+	private static final String NOT_LASTING = "This instance saves the cluster values only in the file system of its"
+			+ " container, so they are lost when all instances are replaced. " + CHOICES;
+
+	private final Node node;
+
+	private final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private final Counters counters;
+
+	private final boolean isLasting;
+
+	private final List<ValueSaver> savers = new ArrayList<>();
+
+	private final @Nullable ValueSaver database;
+
+	/** Whether the application needs the values, so that an unread table matters. */
+	private final BooleanSupplier isAwaited;
+
+	private volatile CompletableFuture<?> closed = CompletableFuture.completedFuture(null);
+
+	/** The values of the engine, or null until the run is open. */
+	private @Nullable Values values;
+
+	/** Whether the last save has more to do than to compare. */
+	private volatile boolean isLastSaveNeeded;
+
+	private @Nullable Subscription comparison;
+
+	private boolean hasWritten;
+
+	public SavedValues(ValueSites sites, GossipConfig config, Node node, Scheduler scheduler, Warnings warnings,
+			Counters counters, BooleanSupplier isAwaited) {
+		this.node = node;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.counters = counters;
+		this.isLasting = sites.isHomeLasting() || !sites.isLocal(config);
+		Policy policy = new Policy();
+		sites.open(config, warnings)
+			.forEach((kind, store) -> this.savers
+				.add(new ValueSaver(kind, new ValueExchange(store, scheduler, warnings), policy)));
+		this.database = this.savers.stream().filter((saver) -> saver.kind == StoreKind.DATABASE).findAny().orElse(null);
+		this.isAwaited = isAwaited;
+	}
+
+	/**
+	 * Reads the stores. It blocks the starting thread.
+	 * @return false if there is a table, which could not be read
+	 */
+	public boolean read() {
+		boolean hasTable = true;
+		for (ValueSaver saver : this.savers) {
+			hasTable &= saver.read() || saver.kind != StoreKind.DATABASE;
+		}
+		return hasTable;
+	}
+
+	/**
+	 * Returns the saver of the table, if there is one. Any thread may call this method.
+	 */
+	@Nullable ValueSaver table() {
+		return this.database;
+	}
+
+	/** Restores what has been {@link #read}, and from now on saves these values. */
+	public void open(Values current) {
+		this.values = current;
+		this.savers.forEach(ValueSaver::open);
+		if (this.database != null) {
+			planComparison(this.database);
+		}
+	}
+
+	/** A failover or a restored backup can take rows away that have been saved. */
+	private void planComparison(ValueSaver table) {
+		this.comparison = this.scheduler.schedule(COMPARISON_INTERVAL.toNanos(), () -> {
+			planComparison(table);
+			if ((this.isAwaited.getAsBoolean() || Objects.requireNonNull(this.values).revision() != 0) && turn() == 0) {
+				table.compare();
+			}
+		});
+	}
+
+	/** Each service takes its own turns, because it may have its own database. */
+	private long turn() {
+		return this.node.instances().takeWhile((member) -> !member.id().equals(this.node.self().id())).count();
+	}
+
+	/** Follows a step of the engine. This runs for every packet. */
+	public void review() {
+		if (this.values == null) {
+			return;
+		}
+		for (int i = 0; i < this.savers.size(); i++) {
+			this.savers.get(i).review();
+		}
+	}
+
+	/** Warns from now on if there is no table, even before a value needs it. */
+	public void requireTable() {
+		if (this.database != null) {
+			this.database.require();
+		}
+	}
+
+	/** Returns whether there is a store for the last runs of jobs. */
+	public boolean keepsRuns() {
+		return this.savers.stream().anyMatch((saver) -> saver.kind != StoreKind.HOME_FILE);
+	}
+
+	/** Saves the last run of a job at once, except in a store that refuses anyway. */
+	public CompletableFuture<Void> saveRun() {
+		return CompletableFuture.allOf(this.savers.stream()
+			.filter((saver) -> saver.refusals() == 0)
+			.map(ValueSaver::saveNow)
+			.toArray(CompletableFuture<?>[]::new));
+	}
+
+	/**
+	 * Saves a change that this node has made.
+	 * @return completes after the save, with the reason if the change may not last
+	 */
+	public CompletableFuture<Optional<String>> saveOwnChange() {
+		this.hasWritten = true;
+		if (!this.isLasting) {
+			this.warnings.raise(Warning.VALUES_NOT_LASTING, NOT_LASTING);
+		}
+		CompletableFuture<Optional<String>> all = CompletableFuture
+			.completedFuture(this.isLasting ? Optional.empty() : Optional.of(NOT_LASTING));
+		for (ValueSaver saver : this.savers) {
+			CompletableFuture<Optional<String>> one = saver.saveNow();
+			if (isDecisive(saver)) {
+				all = all.thenCombine(one,
+						(earlier, problem) -> earlier.or(() -> problem.map((text) -> unsaved(saver, text))));
+			}
+		}
+		return all;
+	}
+
+	/**
+	 * Beside a database, a file may well be temporary, and so does not count as saved.
+	 */
+	private boolean isDecisive(ValueSaver saver) {
+		return saver.kind == StoreKind.DATABASE || this.database == null;
+	}
+
+	/** Writes the files again, because somebody has deleted them. */
+	public void saveAgain() {
+		for (ValueSaver saver : this.savers) {
+			var _ = saver.saveNow();
+		}
+	}
+
+	private static String unsaved(ValueSaver saver, String problem) {
+		return "Changes of the cluster values are unsaved, because this node cannot write to " + saver + ": " + problem
+				+ ". They apply all the same, and the node keeps trying, but a stop of all instances may lose them."
+				+ ((saver.kind == StoreKind.HOME_FILE) ? " " + CHOICES : "");
+	}
+
+	/** An unwritable home is common, and matters only to a node that changes values. */
+	private boolean mattersIfUnsaved(ValueSaver saver) {
+		return saver.kind != StoreKind.HOME_FILE || this.hasWritten;
+	}
+
+	/** Begins the last save. */
+	public void close() {
+		if (this.comparison != null) {
+			this.comparison.close();
+		}
+		if (this.values != null) {
+			this.isLastSaveNeeded = this.savers.stream().anyMatch(ValueSaver::isBehind);
+			this.closed = CompletableFuture.allOf(this.savers.stream()
+				.map((saver) -> mattersIfUnsaved(saver) ? logFailure(saver, saver.close()) : saver.close())
+				.toArray(CompletableFuture<?>[]::new));
+		}
+	}
+
+	private static CompletableFuture<?> logFailure(ValueSaver saver, CompletableFuture<Optional<String>> last) {
+		return last.thenAccept((problem) -> problem.ifPresent((text) -> LOGGER
+			.warn("This node stops without having saved the cluster values in {}: {}", saver, text)));
+	}
+
+	/** Waits for the last save. Any thread but the node thread may call this method. */
+	public void awaitClosed() {
+		if (!this.scheduler.awaitQuietly(this.closed, LAST_SAVE_TIMEOUT) && this.isLastSaveNeeded) {
+			LOGGER.warn("This node stops, although its last save of the cluster values has not finished within {} s",
+					LAST_SAVE_TIMEOUT.toSeconds());
+		}
+		this.closed = CompletableFuture.completedFuture(null);
+	}
+
+	/** What the saved values need from a run. */
+	public interface Node {
+
+		Member self();
+
+		ClusterView view();
+
+		/** Returns the live instances of this node's service, including this one. */
+		default Stream<Member> instances() {
+			return view().membersOf(ServiceMetadata.serviceOf(self().metadata())).stream().map(MemberStatus::member);
+		}
+
+		/** Merges saved entries into the values, in a step of the engine. */
+		void restoreValues(List<byte[]> entries);
+
+	}
+
+	private final class Policy implements ValueSaver.Owner {
+
+		@Override
+		public Values values() {
+			return Objects.requireNonNull(SavedValues.this.values, "the run is open");
+		}
+
+		@Override
+		public Duration delay(ValueSaver saver, boolean isRetry) {
+			if (saver.kind != StoreKind.DATABASE) {
+				return isRetry ? FILE_RETRY_DELAY : DELAY;
+			}
+			Duration backoff = DATABASE_RETRY_DELAY.multipliedBy(1L << Math.clamp(saver.refusals() - 1, 0, 10));
+			// Turns only avoid repeated writes, and every instance needs the first read.
+			return TURN.multipliedBy(saver.isRead() ? turn() : 0)
+				.plus(isRetry ? Collections.min(List.of(backoff, COMPARISON_INTERVAL)) : DELAY);
+		}
+
+		@Override
+		public void restore(List<byte[]> entries) {
+			SavedValues.this.node.restoreValues(entries);
+		}
+
+		@Override
+		public void report(ValueSaver saver, @Nullable String problem) {
+			String text = (problem != null) ? describe(saver, problem) : null;
+			if (text == null) {
+				SavedValues.this.warnings.clear(Warning.VALUES_NOT_SAVED, saver.toString());
+				return;
+			}
+			SavedValues.this.warnings.raise(Warning.VALUES_NOT_SAVED, saver.toString(), text);
+			if (saver.kind == StoreKind.SHARED_FILE) {
+				SavedValues.this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
+			}
+		}
+
+		/** Returns the warning about a problem, or null if nothing is at stake. */
+		private @Nullable String describe(ValueSaver saver, String problem) {
+			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || SavedValues.this.isAwaited.getAsBoolean())) {
+				return "This node cannot read the cluster values from " + saver + ": " + problem
+						+ ". Until it can, it has only those that other members know, and changes are unsaved.";
+			}
+			if (values().revision() == 0 && saver.refusals() > 0 && saver.isRead()) {
+				return "This node will be unable to save a change of the cluster values, because it cannot write to "
+						+ saver + ": " + problem + ".";
+			}
+			return (values().revision() != 0 && mattersIfUnsaved(saver)) ? unsaved(saver, problem) : null;
+		}
+
+	}
+
+}

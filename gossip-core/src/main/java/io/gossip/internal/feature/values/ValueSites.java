@@ -1,0 +1,127 @@
+package io.gossip.internal.feature.values;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.config.ValueStorage;
+import io.gossip.internal.feature.values.Takeover.Rule;
+import io.gossip.internal.state.StateFile;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warnings;
+import io.gossip.spi.ValueStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The places that are available for saving the cluster values, among which
+ * {@link Settings#VALUES_STORE} chooses.
+ *
+ * @param database the store for {@link ValueStorage#JDBC}
+ * @param stateDirectory the state directory, which a standalone node has only for values
+ * @param home the user's home directory
+ * @param environment what tells two environments of a service on one host apart
+ * @param isHomeLasting false in a container, whose file system is discarded with it
+ */
+public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDirectory, @Nullable Path home,
+		String environment, boolean isHomeLasting) {
+
+	public static final ValueSites NONE = new ValueSites(null, null, null, "", true);
+
+	private static final List<String> TEMPORARY = List.of("overlay", "fuse.fuse-overlayfs", "tmpfs", "ramfs");
+
+	/**
+	 * Returns whether a node saves its values only in a place that a container would take
+	 * with it: the home, or a state directory in an overlay file system or in memory.
+	 * Comparing with the file system of the root would also find that of a virtual
+	 * machine.
+	 */
+	public boolean isLocal(GossipConfig config) {
+		return config.get(Settings.VALUES_STORE) == ValueStorage.FILE
+				&& (this.stateDirectory == null || isTemporary(this.stateDirectory.toAbsolutePath()));
+	}
+
+	private static boolean isTemporary(Path path) {
+		Path parent = path.getParent();
+		if (parent != null && !Files.exists(path)) {
+			return isTemporary(parent);
+		}
+		try {
+			return TEMPORARY.contains(Files.getFileStore(path).type());
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	public boolean hasTable(GossipConfig config) {
+		return this.database != null && config.get(Settings.VALUES_STORE) == ValueStorage.JDBC;
+	}
+
+	/**
+	 * Returns false if there is a table, and a read fails or takes longer than at a
+	 * start.
+	 */
+	public boolean isTableReadable(GossipConfig config, Scheduler scheduler) {
+		ValueStore table = this.database;
+		if (table == null || !hasTable(config)) {
+			return true;
+		}
+		CompletableFuture<Boolean> read = CompletableFuture.supplyAsync(() -> {
+			try {
+				var _ = table.read();
+				return true;
+			}
+			catch (IOException | RuntimeException ex) {
+				return false;
+			}
+		}, scheduler::executeInBackground);
+		return scheduler.awaitQuietly(read, ValueSaver.FIRST_READ_TIMEOUT) && read.join();
+	}
+
+	Map<StoreKind, ValueStore> open(GossipConfig config, Warnings warnings) {
+		Map<StoreKind, ValueStore> stores = new EnumMap<>(StoreKind.class);
+		ValueStorage storage = config.get(Settings.VALUES_STORE);
+		String cluster = config.get(Settings.CLUSTER);
+		if (storage == ValueStorage.MEMORY) {
+			return stores;
+		}
+		HomeFiles home = (this.home != null) ? new HomeFiles(this.home, this.environment, config, warnings) : null;
+		List<ValueFile> inHome = (home != null) ? home.all() : List.of();
+		List<ValueFile> inDirectory = new ArrayList<>();
+		if (this.stateDirectory != null) {
+			String shared = StateFile.fileName("cluster", NodeId.ofName(cluster, ""));
+			inDirectory.add(new ValueFile(StateFile.Entries.ofValues(this.stateDirectory, shared),
+					StoreKind.SHARED_FILE, warnings));
+			// Named nodes once had a file of their own.
+			config.find(Settings.NODE_NAME)
+				.ifPresent((name) -> inDirectory.add(new ValueFile(
+						new StateFile(Objects.requireNonNull(this.stateDirectory), cluster, name).values(),
+						StoreKind.SHARED_FILE, warnings)));
+			stores.put(StoreKind.SHARED_FILE, Takeover.of(inDirectory.getFirst(),
+					inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
+		}
+		boolean isHomeOutdated = inHome.stream().anyMatch(ValueFile::exists)
+				&& inDirectory.stream().anyMatch(ValueFile::mayHaveValues);
+		Rule rule = isHomeOutdated ? Rule.IGNORE : Rule.IF_EMPTY;
+		if (storage == ValueStorage.JDBC && this.database != null) {
+			stores.put(StoreKind.DATABASE, Takeover.of(this.database, inHome, rule, warnings));
+		}
+		else if (this.stateDirectory != null) {
+			stores.computeIfPresent(StoreKind.SHARED_FILE, (kind, store) -> Takeover.of(store, inHome, rule, warnings));
+		}
+		else if (home != null) {
+			stores.put(StoreKind.HOME_FILE, home.asStore());
+		}
+		return stores;
+	}
+
+}

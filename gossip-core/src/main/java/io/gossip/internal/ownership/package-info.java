@@ -1,9 +1,0 @@
-/**
- * Key ownership: which instance of a service may work on a key or a job, and how it hands
- * that over. {@link io.gossip.internal.ownership.OwnershipRun} is the place to begin. Not
- * part of the API.
- */
-@NullMarked
-package io.gossip.internal.ownership;
-
-import org.jspecify.annotations.NullMarked;
