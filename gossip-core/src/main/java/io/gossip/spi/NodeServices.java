@@ -64,6 +64,9 @@ public interface NodeServices {
 	/** Returns the means to follow and steer the start of the node. */
 	NodeStart start();
 
+	/** Returns the means to wait for the cluster values during the start. */
+	ValueLoading valueLoading();
+
 	/**
 	 * Sends one ping to a member's node, without blocking. Unlike with
 	 * {@link GossipCluster#probe}, nothing follows if there is no answer. The caller

@@ -4,9 +4,8 @@ import io.gossip.GossipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells an integration whether its application may begin to work: whether the node is
- * admitted to its cluster, and whether the values have arrived. The answers are about the
- * current run of the node, or else the last.
+ * Tells an integration whether the node is admitted to its cluster, so that its
+ * application may begin to work. The answers are about the node's latest start.
  */
 public interface NodeStart {
 
@@ -39,55 +38,10 @@ public interface NodeStart {
 	GossipException.@Nullable NotTrusted refusal();
 
 	/**
-	 * Waits until the node has the cluster's values, or until the join timeout has passed
-	 * since its start. That needs the join and, unless a running instance of the same
-	 * service has sent them, a read of the database in which they are saved. A database
-	 * that refuses the read ends the wait too.
-	 */
-	void awaitValues();
-
-	/** Like {@link #awaitValues()}, but without waiting for the join. */
-	void awaitValueTable();
-
-	/**
-	 * Returns why the node has not read its table of values, or null if it has or has
-	 * none.
-	 */
-	@Nullable UnreadTable unreadTable();
-
-	/**
-	 * Reads an {@linkplain #unreadTable() unread table} once more, and waits up to five
-	 * seconds for the answer, and for the values from there or from another instance.
-	 */
-	void retryValueTable();
-
-	/**
-	 * Tries for three seconds to read the table of values, without starting the node.
-	 * @return true also if there is no table
-	 */
-	boolean isValueTableReadable();
-
-	/**
-	 * Says that values can be changed at any time. If the running node saves them in a
-	 * database, it then creates their table at once or, if it cannot, warns.
-	 */
-	void requireValueTable();
-
-	/**
 	 * Sets whether the application's cluster events, changes of values and messages wait
 	 * in their queues. This lets a node join before the application has subscribed, or
 	 * has even created its topics.
 	 */
 	void setEventsHeld(boolean isHeld);
-
-	/**
-	 * A table of values that could not be read.
-	 *
-	 * @param problem what the last attempt has met
-	 * @param isDenied whether the database answers, and refuses the statement
-	 * @param isReplaced whether a running instance of the service has sent the values
-	 */
-	record UnreadTable(String problem, boolean isDenied, boolean isReplaced) {
-	}
 
 }

@@ -27,6 +27,7 @@ import io.gossip.internal.feature.jobs.NodeJobs;
 import io.gossip.internal.support.Warning;
 import io.gossip.spi.NodeServices;
 import io.gossip.spi.NodeStart;
+import io.gossip.spi.ValueLoading;
 import org.jspecify.annotations.Nullable;
 
 /** The services of a node, which its runtime provides. */
@@ -83,6 +84,11 @@ public final class RuntimeServices implements NodeServices {
 	@Override
 	public NodeStart start() {
 		return new RuntimeStart(this.runtime);
+	}
+
+	@Override
+	public ValueLoading valueLoading() {
+		return new RuntimeValueLoading(this.runtime);
 	}
 
 	@Override

@@ -145,7 +145,7 @@ class ManySeedsTests {
 		this.hosts.run(Duration.ofMillis(10_500));
 
 		GossipNode replacement = this.hosts.started(host, named("new"), () -> this.seeds);
-		replacement.services().start().awaitValues();
+		replacement.services().valueLoading().awaitValues();
 
 		assertThat(replacement.cluster().values().get("sms-enabled").isPresent()).isEqualTo(hasSecond);
 	}

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.revocation.PostgresServer;
-import io.gossip.spi.NodeStart;
+import io.gossip.spi.ValueLoading;
 import io.gossip.spi.ValueStore;
 import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -167,14 +167,14 @@ class PostgresValuesIT extends ValuesServerContract {
 		server.dumpAndEmpty();
 		server.restore("pre-data");
 		ConfigurableApplicationContext context = start("--gossip.join.timeout=100ms");
-		NodeStart start = TestNode.node(context).services().start();
-		assertThat(start.unreadTable()).isNotNull();
+		ValueLoading loading = TestNode.node(context).services().valueLoading();
+		assertThat(loading.unreadTable()).isNotNull();
 		awaitWarning(context, "no primary key");
-		assertThat(start.unreadTable().isDenied()).isFalse();
+		assertThat(loading.unreadTable().isDenied()).isFalse();
 
 		server.restore("data", "post-data");
-		start.retryValueTable();
-		TestNode.await("the read", () -> start.unreadTable() == null);
+		loading.retryValueTable();
+		TestNode.await("the read", () -> loading.unreadTable() == null);
 		assertThat(values(context).get("sms")).contains("off");
 	}
 

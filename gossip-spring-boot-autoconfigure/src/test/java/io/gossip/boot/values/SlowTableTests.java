@@ -27,7 +27,7 @@ import io.gossip.internal.feature.values.ValueSites;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
-import io.gossip.spi.NodeStart;
+import io.gossip.spi.ValueLoading;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -252,7 +252,7 @@ class SlowTableTests {
 			replicas.getLast().start();
 		}
 		this.world.run(Duration.ofSeconds(7));
-		assertThat(replicas).allMatch((replica) -> replica.services().start().unreadTable() == null);
+		assertThat(replicas).allMatch((replica) -> replica.services().valueLoading().unreadTable() == null);
 	}
 
 	@ParameterizedTest
@@ -283,8 +283,8 @@ class SlowTableTests {
 		Supplier<Billing> billing = start(BindingLate.class, null, DEPLOYED).bind();
 		assertThatIllegalStateException().isThrownBy(billing::get);
 		wakeUpAfter(0);
-		NodeStart start = TestNode.node(this.contexts.getFirst()).services().start();
-		this.world.runUntil((_) -> start.unreadTable() == null, Duration.ofSeconds(10));
+		ValueLoading loading = TestNode.node(this.contexts.getFirst()).services().valueLoading();
+		this.world.runUntil((_) -> loading.unreadTable() == null, Duration.ofSeconds(10));
 		assertThat(billing.get().charging()).isEqualTo("off");
 	}
 

@@ -9,7 +9,7 @@ import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.support.Scheduler;
-import io.gossip.spi.NodeStart.UnreadTable;
+import io.gossip.spi.ValueLoading.UnreadTable;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -181,7 +181,7 @@ class LateTableTests {
 		GossipNode node = this.database.node("orders", gateway);
 		node.start();
 		this.database.hosts.after(Duration.ofSeconds(8), () -> this.database.failure = null);
-		node.services().start().awaitValues();
+		node.services().valueLoading().awaitValues();
 		assertThat(node.cluster().values().get("charging")).contains("off");
 	}
 
