@@ -1,9 +1,8 @@
 package io.gossip.boot.values;
 
 import io.gossip.boot.TypedValues;
-import io.gossip.boot.autoconfigure.ColdStartCheck;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.NodeStarter;
+import io.gossip.boot.autoconfigure.ValuesGate;
 import io.gossip.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,9 +24,8 @@ public final class GossipValuesAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	TypedValues gossipTypedValues(GossipNode node, NodeStarter starter, ColdStartCheck check,
-			ConfigurableEnvironment environment) {
-		return new ClusterTypedValues(node, starter, check, environment);
+	TypedValues gossipTypedValues(GossipNode node, ValuesGate gate, ConfigurableEnvironment environment) {
+		return new ClusterTypedValues(node, gate, environment);
 	}
 
 }

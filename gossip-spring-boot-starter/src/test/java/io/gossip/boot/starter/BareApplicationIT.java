@@ -121,8 +121,7 @@ class BareApplicationIT {
 					"gossipUnknownProperties", "gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues",
 					"gossipGaugesBean", "gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues",
 					"gossipJobsBean", "gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay",
-					"gossipLoneReplicaWarning", "gossipInitialRegistration", "gossipValuesBeforeTraffic",
-					"gossipJdbcValues", "gossipColdStartCheck");
+					"gossipLoneReplicaWarning", "gossipInitialRegistration", "gossipJdbcValues", "gossipValuesGate");
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
+import io.gossip.ClusterValues;
 import io.gossip.Internal;
 import io.gossip.NodePhase;
 import io.gossip.node.GossipNode;
@@ -7,23 +8,29 @@ import io.gossip.spi.ValueLoading;
 import io.gossip.spi.ValueLoading.UnreadTable;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
- * Keeps a deployed instance from handing out a default that may be wrong. It answers a
- * read of a flag only once it has read the table of values, or a running instance of its
- * service has sent them, and it does not start if the table is denied.
+ * Holds the application back until the node has the cluster values, because the defaults
+ * could undo a kill switch. A deployed instance answers a read of a flag only once it has
+ * read the table of values, or a running instance of its service has sent them, and it
+ * does not start if the table is denied.
  *
  * <p>
  * An instance that injects flags is checked when all beans exist, so that migrations have
- * run, and before the web server and message listeners start. {@link ValuesBeforeTraffic}
- * checks every instance, once its node is running.
+ * run, and before the web server and message listeners start. Every instance is checked
+ * again before its runners, and before it accepts traffic.
  *
  * @hidden
  */
 @Internal
-public final class ColdStartCheck implements SmartLifecycle {
+public final class ValuesGate implements SmartLifecycle, ApplicationListener<SpringApplicationEvent>, Ordered {
 
 	private final GossipNode node;
 
@@ -35,16 +42,56 @@ public final class ColdStartCheck implements SmartLifecycle {
 
 	private final Environment environment;
 
+	private final ClusterValues values;
+
+	private volatile boolean expectsValues;
+
+	/** Whether the wait for the values is over, or the application has become ready. */
+	private volatile boolean hasAwaitedValues;
+
 	private volatile boolean hasStarted;
 
 	private volatile boolean mayRead;
 
-	ColdStartCheck(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
+	ValuesGate(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
 		this.node = node;
 		this.loading = node.services().valueLoading();
 		this.starter = starter;
 		this.startsWithDefaults = properties.values().startWithDefaults();
 		this.environment = environment;
+		this.values = new OnDemandValues(node.cluster().values(), this);
+	}
+
+	/**
+	 * Returns the values for the application, which must then not be ready without them.
+	 */
+	public ClusterValues values() {
+		expectValues();
+		return this.values;
+	}
+
+	/** Notes that the application uses the values, and must not be ready without them. */
+	public void expectValues() {
+		this.expectsValues = true;
+	}
+
+	/**
+	 * Starts the node if necessary, and during the start also waits for the saved values.
+	 * A node that has started early does not wait for its join, because its seeds may
+	 * need a migration that comes later.
+	 */
+	void beforeUse() {
+		this.starter.startOnDemand();
+		if (this.hasAwaitedValues) {
+			return;
+		}
+		if (this.starter.isStartedNormally() || this.node.phase() == NodePhase.JOINED) {
+			this.loading.awaitValues();
+			this.hasAwaitedValues = true;
+		}
+		else {
+			this.loading.awaitValueTable();
+		}
 	}
 
 	/**
@@ -53,7 +100,7 @@ public final class ColdStartCheck implements SmartLifecycle {
 	 * @throws MissingRequirementException if the read could get a wrong default
 	 */
 	public void beforeRead() {
-		this.starter.startForValues();
+		beforeUse();
 		if (this.mayRead) {
 			return;
 		}
@@ -91,16 +138,37 @@ public final class ColdStartCheck implements SmartLifecycle {
 	public void start() {
 		this.hasStarted = true;
 		// Only the running node can tell whether another instance stands in.
-		if (this.starter.expectsValues() && refusesDefaults()
+		if (this.expectsValues && refusesDefaults()
 				&& (this.node.phase() != NodePhase.STOPPED || !this.loading.isValueTableReadable())) {
 			this.starter.startOnDemand();
 			check();
 		}
 	}
 
-	/** Repeats the check once the node is running, and has had time to get the values. */
-	void beforeTraffic() {
-		this.starter.awaitExpectedValues();
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void onApplicationEvent(SpringApplicationEvent event) {
+		if (!this.starter.hasEnded()) {
+			// The event is that of a child context, which a bean has started.
+			return;
+		}
+		if (event instanceof ApplicationStartedEvent || event instanceof ApplicationReadyEvent) {
+			beforeTraffic();
+		}
+		if (event instanceof ApplicationReadyEvent) {
+			// A later first use, such as by a request, does not wait for the join.
+			this.hasAwaitedValues = true;
+		}
+	}
+
+	private void beforeTraffic() {
+		if (this.expectsValues) {
+			this.loading.awaitValues();
+		}
 		check();
 		// A node that rejoins keeps its values, even if it cannot read the table again.
 		if (findLack() == null) {
@@ -134,7 +202,7 @@ public final class ColdStartCheck implements SmartLifecycle {
 			boolean needsTable = !this.startsWithDefaults || StrayInstanceCheck.hasJobs(this.node);
 			return (needsTable && Deployment.isCertain(this.environment)) ? table : null;
 		}
-		return (this.starter.expectsValues() && refusesDefaults()) ? findLack() : null;
+		return (this.expectsValues && refusesDefaults()) ? findLack() : null;
 	}
 
 	private static MissingRequirementException describe(UnreadTable table) {
