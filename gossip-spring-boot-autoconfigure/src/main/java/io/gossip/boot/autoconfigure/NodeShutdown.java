@@ -38,17 +38,13 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 
 	private final NodeStarter starter;
 
-	private final List<NodeParticipant> participants;
-
 	private final ConfigurableApplicationContext context;
 
 	private String beanName = "";
 
-	NodeShutdown(GossipNode node, NodeStarter starter, List<NodeParticipant> participants,
-			ConfigurableApplicationContext context) {
+	NodeShutdown(GossipNode node, NodeStarter starter, ConfigurableApplicationContext context) {
 		this.node = node;
 		this.starter = starter;
-		this.participants = participants;
 		this.context = context;
 	}
 
@@ -159,7 +155,7 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 
 	private void leave() {
 		this.starter.endStart();
-		this.participants.forEach(NodeParticipant::beforeLeave);
+		this.starter.participants.forEach(NodeParticipant::beforeLeave);
 		this.node.leave();
 		this.node.halt();
 	}

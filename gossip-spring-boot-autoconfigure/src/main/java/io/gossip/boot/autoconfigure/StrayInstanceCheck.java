@@ -1,5 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.GossipException;
@@ -67,8 +68,11 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 		if (this.node.config().get(Settings.OWNERSHIP_ENABLED) && this.node.services().isOwnershipUsed()) {
 			return "It uses Ownership, and every replica would own all keys.";
 		}
-		return this.starter.acceptsValueChanges()
-				? "Its endpoint gossipvalues accepts changes, which would miss the other replicas." : null;
+		return this.starter.participants.stream()
+			.map(NodeParticipant::findHarmOfBeingAlone)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**

@@ -75,6 +75,11 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 		this.expectsValues = true;
 	}
 
+	/** Notes that an operator can change the values through this instance. */
+	public void acceptChanges() {
+		this.starter.add(new Writable(this.loading));
+	}
+
 	/**
 	 * Starts the node if necessary, and during the start also waits for the saved values.
 	 * A node that has started early does not wait for its join, because its seeds may
@@ -234,6 +239,21 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 
 	@Override
 	public void stop() {
+	}
+
+	/** What an instance needs through which an operator can change the values. */
+	private record Writable(ValueLoading loading) implements NodeParticipant {
+
+		@Override
+		public void afterStart() {
+			this.loading.requireValueTable();
+		}
+
+		@Override
+		public String findHarmOfBeingAlone() {
+			return "Its endpoint gossipvalues accepts changes, which would miss the other replicas.";
+		}
+
 	}
 
 }

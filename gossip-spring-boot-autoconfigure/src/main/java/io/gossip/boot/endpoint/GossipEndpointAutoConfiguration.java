@@ -7,7 +7,7 @@ import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.NodeStarter;
+import io.gossip.boot.autoconfigure.ValuesGate;
 import io.gossip.boot.cache.SharedCaches;
 import io.gossip.boot.discovery.CallTargets;
 import io.gossip.boot.values.ClusterTypedValues;
@@ -79,9 +79,9 @@ public final class GossipEndpointAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnAvailableEndpoint(ClusterValuesEndpoint.class)
-	LastingValuesCheck gossipLastingValuesCheck(GossipNode node, NodeStarter starter,
+	LastingValuesCheck gossipLastingValuesCheck(GossipNode node, ValuesGate gate,
 			ObjectProvider<EndpointAccessResolver> access, Environment environment) {
-		return new LastingValuesCheck(node, starter,
+		return new LastingValuesCheck(node, gate,
 				access.getIfUnique(() -> new PropertiesEndpointAccessResolver(environment)), environment);
 	}
 

@@ -1,7 +1,7 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.boot.autoconfigure.Deployment;
-import io.gossip.boot.autoconfigure.NodeStarter;
+import io.gossip.boot.autoconfigure.ValuesGate;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
@@ -18,11 +18,11 @@ import org.springframework.core.env.Environment;
  */
 final class LastingValuesCheck {
 
-	LastingValuesCheck(GossipNode node, NodeStarter starter, EndpointAccessResolver access, Environment environment) {
+	LastingValuesCheck(GossipNode node, ValuesGate gate, EndpointAccessResolver access, Environment environment) {
 		if (access.accessFor(EndpointId.of("gossipvalues"), Access.READ_ONLY) != Access.UNRESTRICTED) {
 			return;
 		}
-		starter.acceptValueChanges();
+		gate.acceptChanges();
 		if (Deployment.isCertain(environment) && node.savesValuesLocally()) {
 			throw new InvalidSettingException(Settings.VALUES_STORE.name(),
 					"'file' " + node.config()
