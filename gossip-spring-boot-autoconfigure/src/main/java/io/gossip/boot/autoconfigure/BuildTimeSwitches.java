@@ -52,11 +52,11 @@ final class BuildTimeSwitches implements BeanFactoryPostProcessor {
 		return values;
 	}
 
-	/** Binds a switch like {@link GossipProperties}, and returns its usual spelling. */
+	/** Binds a switch like {@code GossipProperties}, and returns its usual spelling. */
 	private static String read(Binder binder, String name) {
 		Class<?> type = switch (name) {
-			case "discovery.balancing" -> GossipProperties.Discovery.Balancing.class;
-			case "revocation.store" -> GossipProperties.Revocation.Store.class;
+			case "discovery.balancing" -> Balancing.class;
+			case "revocation.store" -> Store.class;
 			default -> Boolean.class;
 		};
 		String usual = Objects.requireNonNull(DEFAULTS.get(name), name);

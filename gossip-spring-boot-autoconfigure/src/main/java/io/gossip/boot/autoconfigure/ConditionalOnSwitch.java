@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Conditional;
 /**
  * Matches if the named {@link BuildTimeSwitches} have the expected value. Spring Boot's
  * own conditions compare the text of a property, and would therefore disagree with
- * {@link GossipProperties} about {@code yes} or a trailing blank.
+ * {@code GossipProperties} about {@code yes} or a trailing blank.
  *
  * @hidden
  */

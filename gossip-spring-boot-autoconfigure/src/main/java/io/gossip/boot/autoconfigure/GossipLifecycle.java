@@ -81,7 +81,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 	private volatile boolean isDrained;
 
 	GossipLifecycle(GossipNode node, NodeStarter starter, List<MemberMetadataContributor> contributors,
-			Duration workTimeout, GossipProperties properties, ConfigurableApplicationContext context) {
+			Duration workTimeout, LifecycleProperties properties, ConfigurableApplicationContext context) {
 		this.node = node;
 		this.starter = starter;
 		this.contributors = contributors;

@@ -33,7 +33,7 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 
 	private final AtomicBoolean hasBeenReady = new AtomicBoolean();
 
-	StrayInstanceCheck(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
+	StrayInstanceCheck(GossipNode node, NodeStarter starter, LifecycleProperties properties, Environment environment) {
 		this.node = node;
 		this.starter = starter;
 		this.seeds = new SeedsProperty(properties.seeds(), environment);

@@ -41,7 +41,7 @@ final class UnknownProperties {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip");
 
-	/** The valid properties that are neither settings nor {@link GossipProperties}. */
+	/** The valid properties that are neither settings nor {@code GossipProperties}. */
 	private static final List<String> OTHERS = List.of("gossip.test.isolated", "gossip.test.seed-beans");
 
 	/**
@@ -82,9 +82,13 @@ final class UnknownProperties {
 
 	private final List<String> warnings;
 
-	UnknownProperties(ConfigurableEnvironment environment) {
+	/**
+	 * Searches an environment.
+	 * @param properties the record whose components are known besides the settings
+	 */
+	UnknownProperties(ConfigurableEnvironment environment, Class<?> properties) {
 		Map<String, String> found = new TreeMap<>();
-		List<Known> known = known();
+		List<Known> known = known(properties);
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
 			if (source instanceof IterableConfigurationPropertySource iterable) {
 				boolean isVariable = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
@@ -238,10 +242,10 @@ final class UnknownProperties {
 	}
 
 	/** Of two equally good suggestions the first wins, and the node's matter more. */
-	private static List<Known> known() {
+	private static List<Known> known(Class<?> properties) {
 		List<Known> known = new ArrayList<>();
 		Setting.all().forEach((setting) -> known.add(new Known(ROOT.append(setting.name()), setting.type())));
-		known(ROOT, GossipProperties.class).forEach(known::add);
+		known(ROOT, properties).forEach(known::add);
 		OTHERS.forEach((name) -> known.add(new Known(ConfigurationPropertyName.of(name), Boolean.class)));
 		return known;
 	}

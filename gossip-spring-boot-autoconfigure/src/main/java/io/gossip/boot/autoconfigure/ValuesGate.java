@@ -53,11 +53,11 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 
 	private volatile boolean mayRead;
 
-	ValuesGate(GossipNode node, NodeStarter starter, GossipProperties properties, Environment environment) {
+	ValuesGate(GossipNode node, NodeStarter starter, LifecycleProperties properties, Environment environment) {
 		this.node = node;
 		this.loading = node.services().valueLoading();
 		this.starter = starter;
-		this.startsWithDefaults = properties.values().startWithDefaults();
+		this.startsWithDefaults = properties.startsWithDefaults();
 		this.environment = environment;
 		this.values = new OnDemandValues(node.cluster().values(), this);
 	}

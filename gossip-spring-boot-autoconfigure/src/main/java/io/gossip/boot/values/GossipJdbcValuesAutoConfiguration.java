@@ -1,13 +1,10 @@
 package io.gossip.boot.values;
 
-import java.util.Objects;
-
 import javax.sql.DataSource;
 
 import io.gossip.boot.GossipDataSource;
 import io.gossip.boot.GossipNodeBuilderCustomizer;
-import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.LifecycleProperties;
 import io.gossip.boot.jdbc.JdbcTable;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
@@ -32,9 +29,9 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  * application's database if {@code gossip.values.store} is {@code jdbc}. The setting is
  * no condition, so that it can still be changed after processing ahead of time.
  */
-@AutoConfiguration(after = GossipAutoConfiguration.class)
+@AutoConfiguration(afterName = "io.gossip.boot.autoconfigure.GossipAutoConfiguration")
 @ConditionalOnClass({ GossipNode.class, DataSource.class })
-@ConditionalOnBean({ GossipConfig.class, GossipProperties.class })
+@ConditionalOnBean({ GossipConfig.class, LifecycleProperties.class })
 @ImportRuntimeHints(GossipJdbcValuesAutoConfiguration.SchemaHints.class)
 public final class GossipJdbcValuesAutoConfiguration {
 
@@ -44,7 +41,7 @@ public final class GossipJdbcValuesAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipJdbcValues")
 	GossipNodeBuilderCustomizer gossipJdbcValues(@GossipDataSource ObjectProvider<DataSource> qualified,
-			ObjectProvider<DataSource> main, GossipConfig config, GossipProperties properties,
+			ObjectProvider<DataSource> main, GossipConfig config, LifecycleProperties properties,
 			ConfigurableListableBeanFactory beans) {
 		return (builder) -> {
 			if (config.get(Settings.VALUES_STORE) != ValueStorage.JDBC) {
@@ -55,8 +52,7 @@ public final class GossipJdbcValuesAutoConfiguration {
 			for (String pool : beans.getBeanNamesForType(DataSource.class)) {
 				beans.registerDependentBean(pool, "gossipJdbcValues");
 			}
-			builder.database(new ValueTable(dataSource, config.get(Settings.CLUSTER), Objects.requireNonNullElse(
-					properties.values().jdbc().initializeSchema(), properties.jdbcSeeds().initializeSchema())));
+			builder.database(new ValueTable(dataSource, config.get(Settings.CLUSTER), properties.createsValueTable()));
 		};
 	}
 

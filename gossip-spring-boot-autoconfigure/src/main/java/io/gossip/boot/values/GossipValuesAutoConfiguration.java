@@ -1,7 +1,6 @@
 package io.gossip.boot.values;
 
 import io.gossip.boot.TypedValues;
-import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.ValuesGate;
 import io.gossip.node.GossipNode;
 
@@ -14,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** {@link EnableAutoConfiguration Auto-configuration} for {@link TypedValues}. */
-@AutoConfiguration(after = GossipAutoConfiguration.class)
+@AutoConfiguration(afterName = "io.gossip.boot.autoconfigure.GossipAutoConfiguration")
 @ConditionalOnClass(GossipNode.class)
 @ConditionalOnSingleCandidate(GossipNode.class)
 public final class GossipValuesAutoConfiguration {

@@ -57,7 +57,9 @@ class ConfigurationMetadataTests {
 		MockEnvironment environment = new MockEnvironment().withProperty("gossip.seed", "");
 		PropertyTable.properties().forEach((property) -> environment.setProperty(property.name(), ""));
 		ConfigurationPropertySources.attach(environment);
-		assertThat(new UnknownProperties(environment).warnings()).singleElement().asString().contains("'gossip.seed'");
+		assertThat(new UnknownProperties(environment, GossipProperties.class).warnings()).singleElement()
+			.asString()
+			.contains("'gossip.seed'");
 	}
 
 	@Test

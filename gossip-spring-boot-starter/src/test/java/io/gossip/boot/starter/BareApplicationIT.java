@@ -118,10 +118,10 @@ class BareApplicationIT {
 			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfigBean",
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster",
 					"gossipLifecycleBean", "gossipEventPublisherBean", "gossipCustomNodeNotice", "gossipGaugeRegistrar",
-					"gossipUnknownProperties", "gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues",
-					"gossipGaugesBean", "gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues",
-					"gossipJobsBean", "gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay",
-					"gossipLoneReplicaWarning", "gossipInitialRegistration", "gossipJdbcValues", "gossipValuesGate");
+					"gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues", "gossipGaugesBean",
+					"gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues", "gossipJobsBean",
+					"gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay", "gossipInitialRegistration",
+					"gossipJdbcValues", "gossipValuesGate");
 		}
 	}
 
