@@ -31,7 +31,7 @@ final class ListenerErrorLog {
 	private static final List<String> INFRASTRUCTURE = List.of("java.", "javax.", "jdk.", "sun.",
 			"org.springframework.", "io.gossip.internal.", "io.gossip.GossipCluster.",
 			"io.gossip.revocation.Revocations.", "io.gossip.revocation.Announcements.",
-			"io.gossip.boot.autoconfigure.Readiness.");
+			"io.gossip.boot.lifecycle.Readiness.");
 
 	/** The classes that call the code of the application. */
 	private static final List<String> CALLERS = List.of(Callbacks.class.getName(),

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.gossip.Internal;
+import io.gossip.boot.properties.TestIsolation;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.spi.Formats;

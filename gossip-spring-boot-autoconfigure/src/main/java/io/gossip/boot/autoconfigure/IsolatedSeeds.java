@@ -3,6 +3,8 @@ package io.gossip.boot.autoconfigure;
 import java.util.List;
 
 import io.gossip.boot.GossipConnectionDetails;
+import io.gossip.boot.properties.PropertyCheck;
+import io.gossip.boot.properties.TestIsolation;
 import io.gossip.config.SeedProvider;
 import io.gossip.node.GossipNode;
 import org.slf4j.Logger;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.gossip.boot.GossipConfigCustomizer;
+import io.gossip.boot.properties.TestIsolation;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Setting;

@@ -1,6 +1,6 @@
 /**
- * Auto-configuration of the node: its properties, its lifecycle and its application
- * events. Applications configure it through properties, and need none of its classes.
+ * Auto-configuration that builds the node from its properties, and imports its lifecycle,
+ * events and values. Applications need none of its classes.
  */
 @NullMarked
 package io.gossip.boot.autoconfigure;

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.PropertyCheck;
+import io.gossip.boot.properties.PropertyCheck;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;

@@ -15,7 +15,7 @@ import io.gossip.Member;
 import io.gossip.MemberStatus;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.NodeParticipant;
+import io.gossip.boot.lifecycle.NodeParticipant;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;

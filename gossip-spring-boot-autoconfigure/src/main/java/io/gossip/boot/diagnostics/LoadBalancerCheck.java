@@ -3,7 +3,7 @@ package io.gossip.boot.diagnostics;
 import java.lang.annotation.Annotation;
 import java.util.List;
 
-import io.gossip.boot.autoconfigure.MissingRequirementException;
+import io.gossip.boot.lifecycle.MissingRequirementException;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.bind.Bindable;

@@ -1,6 +1,6 @@
 package io.gossip.boot.diagnostics;
 
-import io.gossip.boot.autoconfigure.MissingRequirementException;
+import io.gossip.boot.lifecycle.MissingRequirementException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.SpringBootVersion;

@@ -2,7 +2,7 @@ package io.gossip.boot.discovery;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.gossip.boot.autoconfigure.NodeStarter;
+import io.gossip.boot.lifecycle.NodeStarter;
 import io.gossip.spi.NodeServices;
 
 /** Makes a lookup work while the context is still starting, as in a constructor. */

@@ -3,11 +3,11 @@ package io.gossip.boot.discovery;
 import java.util.Objects;
 
 import io.gossip.boot.CallFilter;
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.GossipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.NodeStarter;
+import io.gossip.boot.event.GossipEventPublisher;
+import io.gossip.boot.lifecycle.NodeStarter;
+import io.gossip.boot.properties.ConditionalOnSwitch;
 import io.gossip.node.GossipNode;
 import reactor.core.publisher.Flux;
 

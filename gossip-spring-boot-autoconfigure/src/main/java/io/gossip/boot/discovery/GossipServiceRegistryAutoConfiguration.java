@@ -1,7 +1,7 @@
 package io.gossip.boot.discovery;
 
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.properties.ConditionalOnSwitch;
 import io.gossip.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -2,15 +2,15 @@ package io.gossip.boot.endpoint;
 
 import io.gossip.boot.CallFilter;
 import io.gossip.boot.TypedValues;
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.ValuesGate;
 import io.gossip.boot.cache.SharedCaches;
 import io.gossip.boot.discovery.CallTargets;
+import io.gossip.boot.lifecycle.GossipLifecycle;
+import io.gossip.boot.properties.ConditionalOnSwitch;
 import io.gossip.boot.values.ClusterTypedValues;
+import io.gossip.boot.values.ValuesGate;
 import io.gossip.config.GossipConfig;
 import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.gossip.boot.endpoint;
 
-import io.gossip.boot.autoconfigure.Deployment;
-import io.gossip.boot.autoconfigure.ValuesGate;
+import io.gossip.boot.properties.Deployment;
+import io.gossip.boot.values.ValuesGate;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;

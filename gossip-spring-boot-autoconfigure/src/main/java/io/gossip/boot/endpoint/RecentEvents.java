@@ -9,7 +9,7 @@ import java.util.List;
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
-import io.gossip.boot.autoconfigure.NodeParticipant;
+import io.gossip.boot.lifecycle.NodeParticipant;
 import io.gossip.node.GossipNode;
 
 /**

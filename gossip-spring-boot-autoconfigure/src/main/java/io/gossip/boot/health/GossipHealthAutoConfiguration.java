@@ -3,11 +3,11 @@ package io.gossip.boot.health;
 import java.util.List;
 
 import io.gossip.boot.ReadinessCheck;
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.PropertyCheck;
 import io.gossip.boot.discovery.OutlierDetector;
+import io.gossip.boot.properties.ConditionalOnSwitch;
+import io.gossip.boot.properties.PropertyCheck;
 import io.gossip.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,10 +1,10 @@
 package io.gossip.boot.loadbalancer;
 
 import io.gossip.boot.CallFilter;
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.discovery.GossipDiscoveryAutoConfiguration;
 import io.gossip.boot.discovery.OutlierDetector;
+import io.gossip.boot.properties.ConditionalOnSwitch;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 

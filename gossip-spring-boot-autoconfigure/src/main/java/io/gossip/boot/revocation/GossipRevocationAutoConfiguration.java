@@ -1,7 +1,7 @@
 package io.gossip.boot.revocation;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.GossipEventPublisher;
+import io.gossip.boot.event.GossipEventPublisher;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;

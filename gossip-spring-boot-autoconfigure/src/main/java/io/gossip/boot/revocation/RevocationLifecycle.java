@@ -1,6 +1,6 @@
 package io.gossip.boot.revocation;
 
-import io.gossip.boot.autoconfigure.NodeStarter;
+import io.gossip.boot.lifecycle.NodeStarter;
 import io.gossip.revocation.Revocations;
 
 import org.springframework.context.ConfigurableApplicationContext;

@@ -4,11 +4,11 @@ import javax.sql.DataSource;
 
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.GossipDataSource;
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.NodeParticipant;
 import io.gossip.boot.jdbc.JdbcTable;
+import io.gossip.boot.lifecycle.NodeParticipant;
+import io.gossip.boot.properties.ConditionalOnSwitch;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;

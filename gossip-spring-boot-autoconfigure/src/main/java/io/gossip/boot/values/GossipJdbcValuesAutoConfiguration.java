@@ -4,8 +4,8 @@ import javax.sql.DataSource;
 
 import io.gossip.boot.GossipDataSource;
 import io.gossip.boot.GossipNodeBuilderCustomizer;
-import io.gossip.boot.autoconfigure.LifecycleProperties;
 import io.gossip.boot.jdbc.JdbcTable;
+import io.gossip.boot.properties.LifecycleProperties;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;

@@ -1,7 +1,6 @@
 package io.gossip.boot.values;
 
 import io.gossip.boot.TypedValues;
-import io.gossip.boot.autoconfigure.ValuesGate;
 import io.gossip.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

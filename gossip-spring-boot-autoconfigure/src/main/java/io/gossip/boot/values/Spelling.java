@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import io.gossip.boot.autoconfigure.EditDistance;
+import io.gossip.boot.properties.EditDistance;
 
 /** Compares keys, however they are spelled. */
 final class Spelling {

@@ -1,4 +1,7 @@
-/** Typed configuration on top of the cluster values, and their table in the database. */
+/**
+ * Feature flags: the wait for the cluster values at the start, typed configuration on top
+ * of them, and their table in the database.
+ */
 @NullMarked
 package io.gossip.boot.values;
 

@@ -29,6 +29,8 @@ import org.springframework.scheduling.TaskScheduler;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -126,6 +128,13 @@ enum AutoConfigurationRule {
 		.beFreeOfCycles()
 		.because("packages that depend on each other cannot be changed alone")),
 
+	BASE_PACKAGES_USE_ONLY_THOSE_BEFORE_THEM((root) -> CompositeArchRule
+		.of(List.of(usesOnly(root, "properties"), usesOnly(root, "lifecycle", "properties"),
+				usesOnly(root, "event", "properties", "lifecycle"),
+				usesOnly(root, "values", "properties", "lifecycle", "event", "jdbc"),
+				usesOnly(root, "autoconfigure", "properties", "lifecycle", "event", "values")))
+		.because("the lifecycle learns of features only through NodeParticipant")),
+
 	STATE_IS_NEVER_STATIC((root) -> fields().that()
 		.areDeclaredInClassesThat()
 		.resideInAPackage(root + "..")
@@ -156,6 +165,18 @@ enum AutoConfigurationRule {
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage(library);
+	}
+
+	/** The root package, which has the types for applications, is always allowed. */
+	private static ArchRule usesOnly(String root, String user, String... used) {
+		String[] allowed = Stream
+			.concat(Stream.of(root), Stream.concat(Stream.of(user), Stream.of(used)).map((name) -> root + "." + name))
+			.toArray(String[]::new);
+		return noClasses().that()
+			.resideInAPackage(root + "." + user)
+			.should()
+			.dependOnClassesThat(resideInAPackage(root + "..").and(resideOutsideOfPackages(allowed)))
+			.allowEmptyShould(true);
 	}
 
 	private static boolean usesCommonPool(JavaAccess<?> access) {

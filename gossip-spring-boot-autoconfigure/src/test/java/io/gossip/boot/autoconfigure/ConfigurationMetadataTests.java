@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.gossip.boot.properties.UnknownProperties;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.boot.lifecycle.GossipLifecycle;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
@@ -13,6 +14,7 @@ import io.gossip.simulator.SimulationBuilder;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -95,7 +97,7 @@ public final class SimulatedApplications implements AutoCloseable {
 	 */
 	public static void stopNode(ConfigurableApplicationContext context) {
 		context.getBean(GossipLifecycle.class).stop();
-		context.getBean(NodeShutdown.class).stop();
+		context.getBean("gossipNodeShutdown", Lifecycle.class).stop();
 	}
 
 	/** Lets virtual time pass. */

@@ -178,7 +178,7 @@ public final class TestNode {
 	/** An application that has only a node. */
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(GossipAutoConfiguration.class)
-	static class Application {
+	public static class Application {
 
 	}
 

@@ -3,10 +3,10 @@ package io.gossip.boot.revocation.jdbc;
 import javax.sql.DataSource;
 
 import io.gossip.boot.GossipDataSource;
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.jdbc.JdbcTable;
+import io.gossip.boot.properties.ConditionalOnSwitch;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;

@@ -1,9 +1,9 @@
 package io.gossip.boot.revocation.zookeeper;
 
-import io.gossip.boot.autoconfigure.ConditionalOnSwitch;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.PropertyCheck;
+import io.gossip.boot.properties.ConditionalOnSwitch;
+import io.gossip.boot.properties.PropertyCheck;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;

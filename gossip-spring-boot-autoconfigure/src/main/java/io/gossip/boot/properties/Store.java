@@ -1,0 +1,19 @@
+package io.gossip.boot.properties;
+
+import io.gossip.Internal;
+
+/**
+ * The built-in revocation stores.
+ *
+ * @hidden
+ */
+@Internal
+public enum Store {
+
+	/** The database of the application's {@code DataSource}. */
+	JDBC,
+
+	/** A ZooKeeper ensemble. */
+	ZOOKEEPER
+
+}

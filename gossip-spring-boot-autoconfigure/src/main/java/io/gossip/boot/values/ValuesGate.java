@@ -1,0 +1,265 @@
+package io.gossip.boot.values;
+
+import io.gossip.ClusterValues;
+import io.gossip.Internal;
+import io.gossip.NodePhase;
+import io.gossip.boot.lifecycle.GossipLifecycle;
+import io.gossip.boot.lifecycle.MissingRequirementException;
+import io.gossip.boot.lifecycle.NodeParticipant;
+import io.gossip.boot.lifecycle.NodeStarter;
+import io.gossip.boot.properties.Deployment;
+import io.gossip.boot.properties.LifecycleProperties;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.ValueLoading;
+import io.gossip.spi.ValueLoading.UnreadTable;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+
+/**
+ * Holds the application back until the node has the cluster values, because the defaults
+ * could undo a kill switch. A deployed instance answers a read of a flag only once it has
+ * read the table of values, or a running instance of its service has sent them, and it
+ * does not start if the table is denied.
+ *
+ * <p>
+ * An instance that injects flags is checked when all beans exist, so that migrations have
+ * run, and before the web server and message listeners start. Every instance is checked
+ * again before its runners, and before it accepts traffic.
+ *
+ * @hidden
+ */
+@Internal
+public final class ValuesGate implements SmartLifecycle, ApplicationListener<SpringApplicationEvent>, Ordered {
+
+	private final GossipNode node;
+
+	private final ValueLoading loading;
+
+	private final NodeStarter starter;
+
+	private final boolean startsWithDefaults;
+
+	private final Environment environment;
+
+	private final ClusterValues values;
+
+	private volatile boolean expectsValues;
+
+	/** Whether the wait for the values is over, or the application has become ready. */
+	private volatile boolean hasAwaitedValues;
+
+	private volatile boolean hasStarted;
+
+	private volatile boolean mayRead;
+
+	ValuesGate(GossipNode node, NodeStarter starter, LifecycleProperties properties, Environment environment) {
+		this.node = node;
+		this.loading = node.services().valueLoading();
+		this.starter = starter;
+		this.startsWithDefaults = properties.startsWithDefaults();
+		this.environment = environment;
+		this.values = new OnDemandValues(node.cluster().values(), this);
+	}
+
+	/**
+	 * Returns the values for the application, which must then not be ready without them.
+	 */
+	public ClusterValues values() {
+		expectValues();
+		return this.values;
+	}
+
+	/** Notes that the application uses the values, and must not be ready without them. */
+	void expectValues() {
+		this.expectsValues = true;
+	}
+
+	/** Notes that an operator can change the values through this instance. */
+	public void acceptChanges() {
+		this.starter.add(new Writable(this.loading));
+	}
+
+	/**
+	 * Starts the node if necessary, and during the start also waits for the saved values.
+	 * A node that has started early does not wait for its join, because its seeds may
+	 * need a migration that comes later.
+	 */
+	void beforeUse() {
+		this.starter.startOnDemand();
+		if (this.hasAwaitedValues) {
+			return;
+		}
+		if (this.starter.isStartedNormally() || this.node.phase() == NodePhase.JOINED) {
+			this.loading.awaitValues();
+			this.hasAwaitedValues = true;
+		}
+		else {
+			this.loading.awaitValueTable();
+		}
+	}
+
+	/**
+	 * Precedes each read of a flag, and waits for the values until the join timeout is
+	 * over. Once it has returned, it never throws for lack of them.
+	 * @throws MissingRequirementException if the read could get a wrong default
+	 */
+	void beforeRead() {
+		beforeUse();
+		if (this.mayRead) {
+			return;
+		}
+		if (refusesDefaults()) {
+			this.loading.awaitValueTable();
+			if (findLack() != null && !this.starter.hasEnded()) {
+				// A migration may have added the grant since the last attempt.
+				this.loading.retryValueTable();
+			}
+			UnreadTable table = findLack();
+			if (table != null) {
+				throw describe(table);
+			}
+			// The bound records get the values a moment after the node.
+			this.loading.awaitValueTable();
+		}
+		this.mayRead = true;
+	}
+
+	private @Nullable UnreadTable findLack() {
+		UnreadTable table = this.loading.unreadTable();
+		return (table != null && !table.isReplaced()) ? table : null;
+	}
+
+	private boolean refusesDefaults() {
+		return !this.startsWithDefaults && Deployment.isCertain(this.environment);
+	}
+
+	@Override
+	public int getPhase() {
+		return GossipLifecycle.LEAVE_PHASE + 2;
+	}
+
+	@Override
+	public void start() {
+		this.hasStarted = true;
+		// Only the running node can tell whether another instance stands in.
+		if (this.expectsValues && refusesDefaults()
+				&& (this.node.phase() != NodePhase.STOPPED || !this.loading.isValueTableReadable())) {
+			this.starter.startOnDemand();
+			check();
+		}
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void onApplicationEvent(SpringApplicationEvent event) {
+		if (!this.starter.hasEnded()) {
+			// The event is that of a child context, which a bean has started.
+			return;
+		}
+		if (event instanceof ApplicationStartedEvent || event instanceof ApplicationReadyEvent) {
+			beforeTraffic();
+		}
+		if (event instanceof ApplicationReadyEvent) {
+			// A later first use, such as by a request, does not wait for the join.
+			this.hasAwaitedValues = true;
+		}
+	}
+
+	private void beforeTraffic() {
+		if (this.expectsValues) {
+			this.loading.awaitValues();
+		}
+		check();
+		// A node that rejoins keeps its values, even if it cannot read the table again.
+		if (findLack() == null) {
+			this.mayRead = true;
+		}
+	}
+
+	/** Fails the start if the table is denied, or if reads of flags would throw. */
+	private void check() {
+		if (findObstacle() == null) {
+			return;
+		}
+		this.loading.awaitValueTable();
+		this.loading.retryValueTable();
+		UnreadTable table = findObstacle();
+		if (table != null) {
+			this.starter.endStart();
+			this.node.halt();
+			throw describe(table);
+		}
+	}
+
+	/**
+	 * No other instance excuses a denial, which would otherwise pass every rolling
+	 * deployment and fail the first cold start.
+	 */
+	private @Nullable UnreadTable findObstacle() {
+		UnreadTable table = this.loading.unreadTable();
+		if (table != null && table.isDenied()) {
+			// Jobs have no default: without the table, nobody knows which are paused.
+			boolean needsTable = !this.startsWithDefaults || this.starter.hasJobs();
+			return (needsTable && Deployment.isCertain(this.environment)) ? table : null;
+		}
+		return (this.expectsValues && refusesDefaults()) ? findLack() : null;
+	}
+
+	private static MissingRequirementException describe(UnreadTable table) {
+		if (table.isDenied()) {
+			return new MissingRequirementException(
+					"This instance may not read the table gossip_values, which has its feature flags and the pauses of"
+							+ " its scheduled jobs: " + table.problem() + ".",
+					"Let its database user work with the table: GRANT SELECT, INSERT, UPDATE, DELETE ON gossip_values"
+							+ " TO that user. MySQL and MariaDB also deny a table that does not exist, so first create"
+							+ " it with classpath:io/gossip/boot/values/schema.sql if necessary. If a migration adds"
+							+ " the grant, read no flag in a constructor. A service without jobs can instead set"
+							+ " gossip.values.store=memory, if it has no flags or another service saves them, or"
+							+ " gossip.values.start-with-defaults=true.");
+		}
+		return new MissingRequirementException(
+				"This instance uses feature flags, but cannot read the table gossip_values: " + table.problem()
+						+ ". No running instance of its service has sent their values, and the defaults could undo"
+						+ " a kill switch.",
+				"Check the database and the credentials. To run without the table, on the values that a state"
+						+ " directory or another service has and otherwise on the defaults, set"
+						+ " gossip.values.start-with-defaults=true.");
+	}
+
+	/** Stays true, because a context that is started again keeps its values. */
+	@Override
+	public boolean isRunning() {
+		return this.hasStarted;
+	}
+
+	@Override
+	public void stop() {
+	}
+
+	/** What an instance needs through which an operator can change the values. */
+	private record Writable(ValueLoading loading) implements NodeParticipant {
+
+		@Override
+		public void afterStart() {
+			this.loading.requireValueTable();
+		}
+
+		@Override
+		public String findHarmOfBeingAlone() {
+			return "Its endpoint gossipvalues accepts changes, which would miss the other replicas.";
+		}
+
+	}
+
+}
