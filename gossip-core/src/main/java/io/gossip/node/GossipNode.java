@@ -30,7 +30,7 @@ import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
 import io.gossip.diagnostics.Diagnostics;
 import io.gossip.internal.counters.Counters;
-import io.gossip.internal.feature.values.ValueSites;
+import io.gossip.internal.feature.values.ValueStoreLocations;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -433,7 +433,7 @@ public final class GossipNode implements AutoCloseable {
 		public GossipNode build() {
 			GossipConfig.Builder settings = this.config.toBuilder();
 			this.overrides.forEach((override) -> override.accept(settings));
-			ValueSites valueSites = valueSites(settings.build());
+			ValueStoreLocations valueStoreLocations = valueStoreLocations(settings.build());
 			if (this.isStandalone) {
 				settings.set(Settings.STATE_DIRECTORY, null).set(Settings.QUORUM, null);
 			}
@@ -443,17 +443,17 @@ public final class GossipNode implements AutoCloseable {
 			Transport transport = this.isStandalone ? new StandaloneTransport() : sockets(scheduler, this.fixedSeeds);
 			boolean lacksRemoteSeeds = !this.isStandalone && this.fixedSeeds != null
 					&& this.fixedSeeds.stream().allMatch(ProtectedMode::isLoopbackSeed);
-			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, valueSites, scheduler,
-					transport, GossipEngine::new, new Counters()), lacksRemoteSeeds);
+			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, valueStoreLocations,
+					scheduler, transport, GossipEngine::new, new Counters()), lacksRemoteSeeds);
 		}
 
-		private ValueSites valueSites(GossipConfig settings) {
+		private ValueStoreLocations valueStoreLocations(GossipConfig settings) {
 			if (settings.get(Settings.VALUES_STORE) == ValueStorage.JDBC && this.database == null) {
 				throw new InvalidSettingException(Settings.VALUES_STORE.name(), "'jdbc'",
 						"must be file or memory for a node that the Spring Boot starter has not built");
 			}
 			Path home = Path.of(System.getProperty("user.home", ""));
-			return new ValueSites(this.database, settings.find(Settings.STATE_DIRECTORY).orElse(null), home,
+			return new ValueStoreLocations(this.database, settings.find(Settings.STATE_DIRECTORY).orElse(null), home,
 					this.environment, this.isHomeLasting);
 		}
 

@@ -146,7 +146,8 @@ public interface NodeServices {
 	/**
 	 * Returns the {@linkplain ServiceMetadata library's entries} in this node's metadata,
 	 * even before its first start. The start time, ownership and the readiness of a
-	 * draining node belong to a run, and are only in {@link GossipCluster#localMember()}.
+	 * draining node belong to one start, and are only in
+	 * {@link GossipCluster#localMember()}.
 	 */
 	Map<String, String> libraryMetadata();
 

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 
 import com.sun.management.ThreadMXBean;
 import io.gossip.Subscription;
-import io.gossip.internal.feature.jobs.JobMemory;
 import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.feature.ownership.Fleet;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -82,7 +82,7 @@ class TenfoldSizeTests {
 	void aNewcomerLooksAtEachRememberedJobOnlyAFewTimes() {
 		Scheduler scheduler = new VirtualTime().newScheduler();
 		AtomicInteger looks = new AtomicInteger();
-		JobMemory memory = new JobMemory("orders", (job) -> looks.incrementAndGet() < 0, scheduler,
+		JobRecordTable memory = new JobRecordTable("orders", (job) -> looks.incrementAndGet() < 0, scheduler,
 				new Warnings(scheduler::nanoTime, () -> "a"), (entries) -> new CompletableFuture<>());
 		IntStream.range(0, 4000)
 			.forEach((job) -> memory.merge("orders", JobRecord.declared("job-" + job, scheduler.now(), "b", null)));

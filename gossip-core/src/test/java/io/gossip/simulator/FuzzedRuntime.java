@@ -16,7 +16,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.feature.ownership.FuzzedReports;
-import io.gossip.internal.feature.ownership.OwnershipRun;
+import io.gossip.internal.feature.ownership.OwnershipCoordinator;
 import io.gossip.internal.feature.topics.NodeTopics;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.MessageType;
@@ -107,7 +107,7 @@ public final class FuzzedRuntime {
 		switch (kind) {
 			case 0 -> forger.frame(MessageBody.encode(TOPIC, bytes));
 			case 1 -> forger.frame(MessageBody.encodeReserved(NodeTopics.CONTROL, bytes));
-			case 2 -> forger.frame(MessageBody.encodeReserved(OwnershipRun.TOPIC, bytes));
+			case 2 -> forger.frame(MessageBody.encodeReserved(OwnershipCoordinator.TOPIC, bytes));
 			case 3 -> forger.frame(FuzzedReports.message(member(this.sender), member(this.receiver), bytes));
 			case 4 -> forger.frame(MessageBody.encodeReserved("view-question", Arrays.copyOf(bytes, 1028)));
 			case 5 -> {

@@ -11,7 +11,7 @@ import io.gossip.Subscription;
  * Distributes the events of a node. The application's listeners share one queue, and each
  * listener of the library has its own, so that the application cannot delay it.
  */
-public final class ClusterEvents implements RunListener {
+public final class ClusterEvents implements NodeListener {
 
 	private final Callbacks callbacks;
 

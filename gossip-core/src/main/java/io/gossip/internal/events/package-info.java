@@ -1,6 +1,6 @@
 /**
  * Delivers events: to features and monitors on the node thread, through
- * {@link io.gossip.internal.events.RunListener}, and to the application through bounded
+ * {@link io.gossip.internal.events.NodeListener}, and to the application through bounded
  * queues. Not part of the API.
  */
 @NullMarked

@@ -14,7 +14,7 @@ import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.Finding.Rejected.Contact;
 import io.gossip.internal.protocol.SeedOutcome;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * the join timeout. The runtime's {@code Startup} decides when that is. Only the node
  * thread calls the methods, unless noted.
  */
-public final class JoinMonitor implements RunListener {
+public final class JoinMonitor implements NodeListener {
 
 	private static final int UNSOLICITED_PER_SECOND = 10;
 

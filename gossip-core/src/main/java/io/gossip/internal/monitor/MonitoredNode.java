@@ -4,7 +4,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 
-/** What monitors may read of a run. Only the node thread calls the methods. */
+/** What monitors may read of a running node. Only the node thread calls the methods. */
 public interface MonitoredNode {
 
 	NodePhase phase();

@@ -15,7 +15,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
@@ -26,7 +26,7 @@ import io.gossip.internal.text.Names;
  * Turns findings about the network and the members into warnings, each of which names
  * only a cause for which there is evidence. Only the node thread calls the methods.
  */
-public final class NetworkMonitor implements RunListener {
+public final class NetworkMonitor implements NodeListener {
 
 	/**
 	 * The number of refuted suspicions within {@link #RECENT_NANOS} at which this node

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * Logs the steps of one run of a node, and raises the warnings about its own settings and
+ * Logs the steps of one running node, and raises the warnings about its own settings and
  * certificate. Only the node thread calls the methods, unless noted.
  */
 public final class NodeLog {

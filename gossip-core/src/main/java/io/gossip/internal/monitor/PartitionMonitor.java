@@ -24,7 +24,7 @@ import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.support.CoalescingTask;
@@ -38,7 +38,7 @@ import io.gossip.internal.support.Warnings;
  * members on one side agree with each other. Only the node thread calls the methods,
  * unless noted.
  */
-public final class PartitionMonitor implements RunListener {
+public final class PartitionMonitor implements NodeListener {
 
 	/** Members that stay silent for this long were probably lost with their hosts. */
 	private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);

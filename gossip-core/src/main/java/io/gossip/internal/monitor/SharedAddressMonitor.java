@@ -14,7 +14,7 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodePhase;
 import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
@@ -25,7 +25,7 @@ import io.gossip.internal.support.Warnings;
  * two members at one address for a while, so they count only if both are heard after they
  * have been seen together. Only the node thread calls the methods.
  */
-public final class SharedAddressMonitor implements RunListener {
+public final class SharedAddressMonitor implements NodeListener {
 
 	private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
 

@@ -6,10 +6,10 @@ import java.util.function.LongSupplier;
 
 import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 
 /** Counts how many times a member became suspect within the last minute. */
-public final class SuspicionRate implements RunListener {
+public final class SuspicionRate implements NodeListener {
 
 	private static final int SECONDS = 60;
 

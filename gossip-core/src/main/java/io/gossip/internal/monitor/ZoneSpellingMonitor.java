@@ -6,7 +6,7 @@ import java.util.Set;
 import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 
@@ -14,7 +14,7 @@ import io.gossip.internal.support.Warnings;
  * Warns while a member's zone differs from that of this node only in letter case. Only
  * the node thread calls the methods.
  */
-public final class ZoneSpellingMonitor implements RunListener {
+public final class ZoneSpellingMonitor implements NodeListener {
 
 	private final String zone;
 

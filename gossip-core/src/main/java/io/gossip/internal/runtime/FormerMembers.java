@@ -10,14 +10,14 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 
 /**
  * The members that this node knew before it was stopped. Its listeners outlive the
  * restart, so they must hear of those that have gone in the meantime. Only the node
  * thread calls the methods.
  */
-final class FormerMembers implements RunListener {
+final class FormerMembers implements NodeListener {
 
 	private final Map<NodeId, MemberStatus> members = new TreeMap<>();
 
@@ -30,7 +30,10 @@ final class FormerMembers implements RunListener {
 		this.listeners = listeners;
 	}
 
-	/** Adds what the previous run knew, or had itself taken over and never reported. */
+	/**
+	 * Adds what the previous running node knew, or had itself taken over and never
+	 * reported.
+	 */
 	void takeOver(FormerMembers previous) {
 		this.members.putAll(previous.members);
 		for (MemberStatus status : previous.state.view().all()) {

@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 
-/** Keeps the metadata of the local member up to date during a run. */
+/** Keeps the metadata of the local member up to date while the node runs. */
 record MetadataPublisher(EngineDriver driver, PublishedState state, Supplier<SortedMap<String, String>> source) {
 
 	/**
-	 * Passes the metadata to the engine, if it has changed. Once the run has ended, any
+	 * Passes the metadata to the engine, if it has changed. Once the node has halted, any
 	 * thread may call this method, which then only updates the local member.
 	 */
 	void publish() {

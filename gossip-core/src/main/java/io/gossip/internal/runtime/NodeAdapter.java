@@ -21,7 +21,9 @@ import io.gossip.internal.support.Warning;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the features that outlive a restart to the engine of the current run. */
+/**
+ * Connects the features that outlive a restart to the engine of the current running node.
+ */
 record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, NodeGauges.Node {
 
 	private static final int MAX_CAUSE_BYTES = 500;
@@ -36,42 +38,42 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 
 	@Override
 	public Member self() {
-		return this.node.startedRun().state.self();
+		return this.node.requireStarted().state.self();
 	}
 
 	@Override
 	public ClusterView view() {
-		return this.node.startedRun().state.view();
+		return this.node.requireStarted().state.view();
 	}
 
 	@Override
 	public void broadcast(String topic, byte[] payload) {
-		NodeRun run = this.node.startedRun();
+		RunningNode runningNode = this.node.requireStarted();
 		byte[] body = MessageBody.encode(topic, payload);
-		run.shutdown.lingerBeforeLeaving();
+		runningNode.shutdown.lingerBeforeLeaving();
 		// If the engine rejects the broadcast because of a limit, the message is not
 		// lost: subscribers notice the gap and fetch it from the publisher's history.
-		run.driver.input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
+		runningNode.driver.input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
 	}
 
 	@Override
 	public boolean isConnected(Member member) {
-		return this.node.startedRun().driver.isConnected(member);
+		return this.node.requireStarted().driver.isConnected(member);
 	}
 
 	@Override
 	public void sendToEach(List<Member> receivers, boolean asDatagram, String topic, byte[] payload) {
-		this.node.startedRun().driver.sendLater(receivers, asDatagram, MessageBody.encode(topic, payload));
+		this.node.requireStarted().driver.sendLater(receivers, asDatagram, MessageBody.encode(topic, payload));
 	}
 
 	@Override
 	public CompletableFuture<Void> send(Member receiver, @Nullable String topic, byte[] payload) {
-		NodeRun run = this.node.startedRun();
+		RunningNode runningNode = this.node.requireStarted();
 		byte[] body = (topic != null) ? MessageBody.encode(topic, payload)
 				: MessageBody.encodeReserved(NodeTopics.CONTROL, payload);
 		// A task of its own, because topics also send in the middle of a step.
 		return this.node.components.calls()
-			.submit((written) -> run.driver.send("send to " + receiver, receiver.id(), body, written));
+			.submit((written) -> runningNode.driver.send("send to " + receiver, receiver.id(), body, written));
 	}
 
 	@Override
@@ -111,15 +113,15 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 	@Override
 	public CompletableFuture<Optional<String>> putValue(String key, @Nullable String value, @Nullable String user) {
 		String action = "change the value '" + key + "'";
-		NodeRun run = this.node.running(action);
-		run.driver.request(action, (engine, nowNanos) -> engine.putValue(nowNanos,
+		RunningNode runningNode = this.node.running(action);
+		runningNode.driver.request(action, (engine, nowNanos) -> engine.putValue(nowNanos,
 				this.node.components.scheduler().now(), key, value, user));
-		return run.savedValues.saveOwnChange();
+		return runningNode.valuePersistence.saveOwnChange();
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.node.activeRun() != null;
+		return this.node.active() != null;
 	}
 
 	@Override

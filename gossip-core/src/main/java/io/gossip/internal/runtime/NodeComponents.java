@@ -13,7 +13,7 @@ import io.gossip.internal.feature.gauges.NodeGauges;
 import io.gossip.internal.feature.ownership.OwnershipContext;
 import io.gossip.internal.feature.topics.NodeTopics;
 import io.gossip.internal.feature.values.NodeValues;
-import io.gossip.internal.feature.values.ValueSites;
+import io.gossip.internal.feature.values.ValueStoreLocations;
 import io.gossip.internal.monitor.SuspicionRate;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a node that outlive a restart. {@link NodeRuntime} creates them once, and
- * each {@link NodeRun} connects them to its engine.
+ * each {@link RunningNode} connects them to its engine.
  */
-record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds, ValueSites valueSites,
-		Function<EngineSetup, GossipEngine> engines, Counters counters, Warnings warnings, Callbacks callbacks,
-		NodeCalls calls, NodeMetadata metadata, AtomicReference<RefusedCertificates> refused,
-		SuspicionRate suspicionRate, ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values,
-		NodeGauges gauges, OwnershipContext ownership) {
+record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds,
+		ValueStoreLocations valueStoreLocations, Function<EngineSetup, GossipEngine> engines, Counters counters,
+		Warnings warnings, Callbacks callbacks, NodeCalls calls, NodeMetadata metadata,
+		AtomicReference<RefusedCertificates> refused, SuspicionRate suspicionRate, ClusterEvents events,
+		NodeTopics topics, Sentinels sentinels, NodeValues values, NodeGauges gauges, OwnershipContext ownership) {
 
 }

@@ -49,23 +49,26 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public NodeStatus status() {
-		NodeRun run = this.node.lastRun();
+		RunningNode runningNode = this.node.lastStarted();
 		NodePhase phase = this.node.phase();
 		// An engine that has ended no longer updates its figures.
 		boolean isActive = phase == NodePhase.JOINING || phase == NodePhase.JOINED;
-		PublishedState.Figures figures = (run != null && isActive)
-				? run.state.figures(this.node.components.scheduler().nanoTime()) : PublishedState.Figures.NONE;
-		boolean isIsolated = run != null && isActive && (figures.isolated() || run.startup.isIsolated());
+		PublishedState.Figures figures = (runningNode != null && isActive)
+				? runningNode.state.figures(this.node.components.scheduler().nanoTime()) : PublishedState.Figures.NONE;
+		boolean isIsolated = runningNode != null && isActive
+				&& (figures.isolated() || runningNode.startup.isIsolated());
 		EventQueue events = this.node.components.events().application();
 		Counters counters = counters();
-		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor.silentNames() : List.of(),
-				figures.joinAttempts(), figures.localHealth(), figures.divergence(), figures.divergenceConfirmed(),
-				figures.divergentPeers(), figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(),
-				events.queued(), events.coalesced(), this.node.components.callbacks().errorCount(),
+		return new Status(phase, isIsolated,
+				(runningNode != null) ? runningNode.partitionMonitor.silentNames() : List.of(), figures.joinAttempts(),
+				figures.localHealth(), figures.divergence(), figures.divergenceConfirmed(), figures.divergentPeers(),
+				figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(), events.queued(),
+				events.coalesced(), this.node.components.callbacks().errorCount(),
 				this.node.components.suspicionRate().perMinute(), counters.get(Counter.SUSPICIONS),
 				counters.get(Counter.SUSPICIONS_REFUTED), counters.get(Counter.FAILURES),
-				counters.get(Counter.FAILURES_REFUTED), drops(), (run != null) ? run.joinMonitor.duplicate() : null,
-				this.node.components.warnings().texts(), (run != null) ? run.state.failure() : null);
+				counters.get(Counter.FAILURES_REFUTED), drops(),
+				(runningNode != null) ? runningNode.joinMonitor.duplicate() : null,
+				this.node.components.warnings().texts(), (runningNode != null) ? runningNode.state.failure() : null);
 	}
 
 	private SortedMap<String, Long> drops() {
@@ -96,10 +99,10 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public SecurityStatus security() {
-		NodeRun run = this.node.lastRun();
-		SecurityStatus status = (run != null) ? run.endpoint.security(run.state.view()) : null;
+		RunningNode runningNode = this.node.lastStarted();
+		SecurityStatus status = (runningNode != null) ? runningNode.endpoint.security(runningNode.state.view()) : null;
 		return (status != null) ? status : NodeKeys.of(this.node.components.config())
-			.status((run != null) ? run.state.view() : ClusterView.of(), 0);
+			.status((runningNode != null) ? runningNode.state.view() : ClusterView.of(), 0);
 	}
 
 	@Override
@@ -109,17 +112,17 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public int boundPort() {
-		return this.node.startedRun().endpoint.addresses().port();
+		return this.node.requireStarted().endpoint.addresses().port();
 	}
 
 	@Override
 	public CompletionStage<Observations> observations() {
-		NodeRun run = this.node.activeRun();
-		if (run == null) {
+		RunningNode runningNode = this.node.active();
+		if (runningNode == null) {
 			return CompletableFuture.completedStage(Observations.NONE);
 		}
 		return this.node.components.calls().callAsync((result) -> {
-			run.driver.input((engine, nowNanos) -> result.complete(engine.observations(nowNanos)));
+			runningNode.driver.input((engine, nowNanos) -> result.complete(engine.observations(nowNanos)));
 			result.complete(Observations.NONE);
 		}, this.limit, 1);
 	}

@@ -28,7 +28,8 @@ final class NodeMetadata {
 
 	/**
 	 * The library has 32 entries and 4,096 bytes of a record. These limits leave room for
-	 * the four entries that a run adds: start time, readiness, ownership and values.
+	 * the four entries that a running node adds: start time, readiness, ownership and
+	 * values.
 	 */
 	private static final int MAX_LIBRARY_ENTRIES = 28;
 

@@ -37,7 +37,7 @@ import io.gossip.internal.feature.jobs.JobPauses;
 import io.gossip.internal.feature.ownership.OwnershipContext;
 import io.gossip.internal.feature.topics.NodeTopics;
 import io.gossip.internal.feature.values.NodeValues;
-import io.gossip.internal.feature.values.ValueSites;
+import io.gossip.internal.feature.values.ValueStoreLocations;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.monitor.SuspicionRate;
 import io.gossip.internal.protocol.engine.EngineSetup;
@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node, from the moment it is built until it is closed. It owns its
- * {@link NodeComponents}, which outlive a restart, and starts one {@link NodeRun} at a
- * time. {@code GossipNode} documents the lifecycle methods.
+ * {@link NodeComponents}, which outlive a restart, and starts one {@link RunningNode} at
+ * a time. {@code GossipNode} documents the lifecycle methods.
  */
 public final class NodeRuntime {
 
@@ -81,10 +81,10 @@ public final class NodeRuntime {
 
 	private final CompletableFuture<Void> terminated = new CompletableFuture<>();
 
-	/** Completes when the current run, or else the next, has a verdict. */
+	/** Completes when the current running node, or else the next, has a verdict. */
 	private volatile CompletableFuture<Admission> decided = new CompletableFuture<>();
 
-	private volatile @Nullable NodeRun run;
+	private volatile @Nullable RunningNode runningNode;
 
 	private volatile Runnable guard = () -> {
 	};
@@ -94,18 +94,18 @@ public final class NodeRuntime {
 	/** Creates a node that is not started, and that saves no cluster values. */
 	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
 			Function<EngineSetup, GossipEngine> engines, Counters counters) {
-		this(config, seeds, ValueSites.NONE, scheduler, transport, engines, counters);
+		this(config, seeds, ValueStoreLocations.NONE, scheduler, transport, engines, counters);
 	}
 
 	/**
 	 * Creates a node that is not started.
 	 * @param seeds the source of seeds, or null if there are none
-	 * @param engines creates the engine of each run. The simulator may return one that is
-	 * already running, which the runtime then takes over.
+	 * @param engines creates the engine of each start. The simulator may return one that
+	 * is already running, which the runtime then takes over.
 	 * @param counters the counters, which such an engine is already using
 	 */
-	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, ValueSites valueSites, Scheduler scheduler,
-			Transport transport, Function<EngineSetup, GossipEngine> engines, Counters counters) {
+	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, ValueStoreLocations valueStoreLocations,
+			Scheduler scheduler, Transport transport, Function<EngineSetup, GossipEngine> engines, Counters counters) {
 		this.config = config;
 		this.scheduler = scheduler;
 		this.transport = transport;
@@ -119,7 +119,7 @@ public final class NodeRuntime {
 		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
 		NodeValues values = new NodeValues(scheduler, this.calls, callbacks, adapter);
 		NodeMetadata metadata = new NodeMetadata(config);
-		this.components = new NodeComponents(config, scheduler, seeds, valueSites, engines, counters, warnings,
+		this.components = new NodeComponents(config, scheduler, seeds, valueStoreLocations, engines, counters, warnings,
 				callbacks, this.calls, metadata, new AtomicReference<>(RefusedCertificates.of(Set.of())),
 				new SuspicionRate(scheduler::nanoTime), events, topics,
 				new Sentinels(config, scheduler, this.cluster, topics), values,
@@ -141,7 +141,7 @@ public final class NodeRuntime {
 	}
 
 	private String name() {
-		NodeRun current = this.run;
+		RunningNode current = this.runningNode;
 		return (current != null) ? current.log.name() : NodeLog.label(this.config);
 	}
 
@@ -165,8 +165,8 @@ public final class NodeRuntime {
 	/** Changes one part of the metadata, and waits until the local member shows it. */
 	void updateMetadata(NodeMetadata.Part part, Consumer<Map<String, String>> change) {
 		part.update(change);
-		// A run that is just being opened picks the change up when it begins to join.
-		NodeRun current = this.run;
+		// A node that is just being opened picks the change up when it begins to join.
+		RunningNode current = this.runningNode;
 		if (current == null) {
 			return;
 		}
@@ -180,14 +180,14 @@ public final class NodeRuntime {
 	}
 
 	public NodePhase phase() {
-		NodeRun current = this.run;
+		RunningNode current = this.runningNode;
 		if (current == null || current.state.phase() == NodePhase.STOPPED) {
 			return NodePhase.STOPPED;
 		}
 		return current.shutdown.hasFailed() ? NodePhase.BROKEN : current.state.phase();
 	}
 
-	/** Starts a run that continues with what the previous one knew, if there was one. */
+	/** Starts a node that continues with what the previous one knew, if there was one. */
 	public void start() {
 		this.guard.run();
 		start(true);
@@ -198,7 +198,7 @@ public final class NodeRuntime {
 	}
 
 	/**
-	 * Starts a run that knows only what is in the state directory, like a new process.
+	 * Starts a node that knows only what is in the state directory, like a new process.
 	 */
 	public void startAfresh() {
 		start(false);
@@ -208,7 +208,7 @@ public final class NodeRuntime {
 		this.starting.lock();
 		try {
 			checkOpen();
-			NodeRun previous = this.run;
+			RunningNode previous = this.runningNode;
 			if (previous != null) {
 				if (phase() == NodePhase.JOINING || phase() == NodePhase.JOINED) {
 					return;
@@ -221,10 +221,10 @@ public final class NodeRuntime {
 			this.id = chooseId();
 			StateFile file = StateFile.open(this.config,
 					(problem) -> this.components.warnings().raise(Warning.STATE_UNUSABLE, "full", problem));
-			new NodeRun(this.components, this.id, this.transport.bind(this.config), file, this.decided)
+			new RunningNode(this.components, this.id, this.transport.bind(this.config), file, this.decided)
 				.start(isContinued ? previous : null, (opened) -> {
 					checkOpen();
-					this.run = opened;
+					this.runningNode = opened;
 				});
 		}
 		finally {
@@ -255,7 +255,7 @@ public final class NodeRuntime {
 	public boolean awaitJoinAttempt() {
 		try {
 			// A node that must join reports its timeout itself, together with the cause.
-			this.calls.await(startedRun().startup.attempted(), this.config.get(Settings.JOIN_TIMEOUT)
+			this.calls.await(requireStarted().startup.attempted(), this.config.get(Settings.JOIN_TIMEOUT)
 				.plus(this.config.get(Settings.JOIN_REQUIRED) ? NodeCalls.TIMEOUT : Duration.ZERO));
 		}
 		catch (TimeoutException ex) {
@@ -265,9 +265,9 @@ public final class NodeRuntime {
 		return awaitJoined(Duration.ZERO);
 	}
 
-	/** See {@link ValueSites#isLocal}. */
+	/** See {@link ValueStoreLocations#isLocal}. */
 	public boolean savesValuesLocally() {
-		return this.components.valueSites().isLocal(this.config);
+		return this.components.valueStoreLocations().isLocal(this.config);
 	}
 
 	public void announcePause(Duration pause) {
@@ -302,7 +302,7 @@ public final class NodeRuntime {
 
 	/** The steps of a shutdown end by themselves, unless the node thread is stuck. */
 	private Duration shutdownTimeout() {
-		NodeRun current = this.run;
+		RunningNode current = this.runningNode;
 		return ((current != null) ? current.shutdown.workTimeout() : Duration.ZERO)
 			.plus(this.config.get(Settings.LEAVE_TIMEOUT))
 			.plus(NodeCalls.TIMEOUT);
@@ -313,12 +313,12 @@ public final class NodeRuntime {
 	}
 
 	private CompletableFuture<Void> begin(Function<Shutdown, CompletableFuture<Void>> step) {
-		NodeRun current = activeRun();
+		RunningNode current = active();
 		return (current != null) ? step.apply(current.shutdown) : CompletableFuture.completedFuture(null);
 	}
 
 	public void halt() {
-		NodeRun current = this.run;
+		RunningNode current = this.runningNode;
 		if (current != null) {
 			current.shutdown.halt();
 		}
@@ -360,20 +360,25 @@ public final class NodeRuntime {
 
 	/** Passes an input to the engine on the node thread, if the node is running. */
 	public void tell(ObjLongConsumer<GossipEngine> input) {
-		NodeRun current = activeRun();
+		RunningNode current = active();
 		if (current != null) {
 			current.driver.inputLater(input);
 		}
 	}
 
-	/** Returns the current or last run, or null if the node has never been started. */
-	@Nullable NodeRun lastRun() {
-		return this.run;
+	/**
+	 * Returns the current or last running node, or null if the node has never been
+	 * started.
+	 */
+	@Nullable RunningNode lastStarted() {
+		return this.runningNode;
 	}
 
-	/** Like {@link #lastRun()}, but throws an {@link IllegalStateException} for null. */
-	NodeRun startedRun() {
-		NodeRun current = this.run;
+	/**
+	 * Like {@link #lastStarted()}, but throws an {@link IllegalStateException} for null.
+	 */
+	RunningNode requireStarted() {
+		RunningNode current = this.runningNode;
 		if (current == null) {
 			throw new IllegalStateException(
 					"The node has no address yet, because it has never been started. " + SendErrors.START_FIRST);
@@ -381,17 +386,17 @@ public final class NodeRuntime {
 		return current;
 	}
 
-	/** Returns the current run, or null if the node is stopped or broken. */
-	@Nullable NodeRun activeRun() {
-		NodeRun current = this.run;
+	/** Returns the current running node, or null if the node is stopped or broken. */
+	@Nullable RunningNode active() {
+		RunningNode current = this.runningNode;
 		return (current != null && !current.shutdown.hasFailed() && current.driver.isOpen()) ? current : null;
 	}
 
 	/**
-	 * Like {@link #activeRun()}, but throws an {@link IllegalStateException} for null.
+	 * Like {@link #active()}, but throws an {@link IllegalStateException} for null.
 	 */
-	NodeRun running(String action) {
-		NodeRun current = activeRun();
+	RunningNode running(String action) {
+		RunningNode current = active();
 		if (current == null) {
 			throw SendErrors.notJoined(action, (phase() == NodePhase.BROKEN) ? NodePhase.BROKEN : NodePhase.STOPPED);
 		}
@@ -400,7 +405,7 @@ public final class NodeRuntime {
 
 	@Override
 	public String toString() {
-		NodeRun current = this.run;
+		RunningNode current = this.runningNode;
 		return ((current != null) ? current.state.self() : NodeLog.label(this.config)) + " of cluster '"
 				+ this.config.get(Settings.CLUSTER) + "': " + phase().name().toLowerCase(Locale.ROOT) + ", "
 				+ this.cluster.view().size() + " members";

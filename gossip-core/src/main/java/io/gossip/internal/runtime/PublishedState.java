@@ -119,7 +119,7 @@ final class PublishedState {
 		return this.failure;
 	}
 
-	/** Records why the run has stopped, or returns false if that is already known. */
+	/** Records why the node has stopped, or returns false if that is already known. */
 	synchronized boolean fail(Throwable cause) {
 		if (this.failure != null) {
 			return false;

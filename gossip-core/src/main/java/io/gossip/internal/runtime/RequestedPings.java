@@ -5,12 +5,12 @@ import java.util.TreeMap;
 
 import io.gossip.Member;
 import io.gossip.NodePhase;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.probe.Heartbeats;
 
 /** The pings that integrations have requested, until they are answered. */
-final class RequestedPings implements RunListener {
+final class RequestedPings implements NodeListener {
 
 	private final EngineDriver driver;
 

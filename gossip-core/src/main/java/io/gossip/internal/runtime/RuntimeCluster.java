@@ -27,13 +27,13 @@ final class RuntimeCluster implements GossipCluster {
 
 	@Override
 	public Member localMember() {
-		return this.node.startedRun().state.self();
+		return this.node.requireStarted().state.self();
 	}
 
 	@Override
 	public ClusterView view() {
-		NodeRun run = this.node.lastRun();
-		return (run != null) ? run.state.view() : ClusterView.of();
+		RunningNode runningNode = this.node.lastStarted();
+		return (runningNode != null) ? runningNode.state.view() : ClusterView.of();
 	}
 
 	@Override

@@ -95,11 +95,12 @@ public final class RuntimeServices implements NodeServices {
 	public boolean ping(Member member, TaskQueue queue, Runnable onAnswer) {
 		Objects.requireNonNull(queue, "queue");
 		Objects.requireNonNull(onAnswer, "onAnswer");
-		NodeRun run = this.runtime.activeRun();
-		if (run == null || run.state.phase() != NodePhase.JOINED || member.id().equals(run.state.self().id())) {
+		RunningNode runningNode = this.runtime.active();
+		if (runningNode == null || runningNode.state.phase() != NodePhase.JOINED
+				|| member.id().equals(runningNode.state.self().id())) {
 			return false;
 		}
-		run.pings.send(member, () -> queue.execute(onAnswer));
+		runningNode.pings.send(member, () -> queue.execute(onAnswer));
 		return true;
 	}
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-import io.gossip.internal.feature.values.ValueArrival;
+import io.gossip.internal.feature.values.InitialValuesLoader;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.spi.ValueLoading;
 import org.jspecify.annotations.Nullable;
@@ -17,49 +17,53 @@ record RuntimeValueLoading(NodeRuntime runtime) implements ValueLoading {
 
 	@Override
 	public void awaitValues() {
-		await((run) -> run.arrival.expectAnswer(/* needsJoin= */ true), NodeRun::restOfJoinTimeout);
+		await((runningNode) -> runningNode.initialValues.expectAnswer(/* needsJoin= */ true),
+				RunningNode::restOfJoinTimeout);
 	}
 
 	@Override
 	public void awaitValueTable() {
-		await((run) -> run.arrival.expectAnswer(/* needsJoin= */ false), NodeRun::restOfJoinTimeout);
+		await((runningNode) -> runningNode.initialValues.expectAnswer(/* needsJoin= */ false),
+				RunningNode::restOfJoinTimeout);
 	}
 
 	@Override
 	public void retryValueTable() {
-		await((run) -> CompletableFuture.allOf(run.arrival.expect(), CompletableFuture.completedFuture(run.arrival)
-			.thenComposeAsync(ValueArrival::retry, scheduler()::execute)), (_) -> RETRY_TIMEOUT);
+		await((runningNode) -> CompletableFuture.allOf(runningNode.initialValues.expect(),
+				CompletableFuture.completedFuture(runningNode.initialValues)
+					.thenComposeAsync(InitialValuesLoader::retry, scheduler()::execute)),
+				(_) -> RETRY_TIMEOUT);
 	}
 
-	private void await(Function<NodeRun, Future<Void>> values, Function<NodeRun, Duration> timeout) {
-		NodeRun run = this.runtime.lastRun();
-		if (run != null && !scheduler().isNodeThread()) {
-			scheduler().awaitQuietly(values.apply(run), timeout.apply(run));
+	private void await(Function<RunningNode, Future<Void>> values, Function<RunningNode, Duration> timeout) {
+		RunningNode runningNode = this.runtime.lastStarted();
+		if (runningNode != null && !scheduler().isNodeThread()) {
+			scheduler().awaitQuietly(values.apply(runningNode), timeout.apply(runningNode));
 			this.runtime.components.values().awaitDerivations();
 		}
 	}
 
 	@Override
 	public @Nullable UnreadTable unreadTable() {
-		NodeRun run = this.runtime.lastRun();
-		if (run != null) {
-			return run.arrival.unreadTable();
+		RunningNode runningNode = this.runtime.lastStarted();
+		if (runningNode != null) {
+			return runningNode.initialValues.unreadTable();
 		}
-		return this.runtime.components.valueSites().hasTable(this.runtime.config()) ? new UnreadTable(
+		return this.runtime.components.valueStoreLocations().hasTable(this.runtime.config()) ? new UnreadTable(
 				"the node has not been started", /* isDenied= */ false, /* isReplaced= */ false) : null;
 	}
 
 	@Override
 	public boolean isValueTableReadable() {
-		return this.runtime.components.valueSites().isTableReadable(this.runtime.config(), scheduler());
+		return this.runtime.components.valueStoreLocations().isTableReadable(this.runtime.config(), scheduler());
 	}
 
 	@Override
 	public void requireValueTable() {
-		NodeRun run = this.runtime.activeRun();
-		if (run != null) {
-			var _ = run.arrival.expect();
-			scheduler().execute(run.savedValues::requireTable);
+		RunningNode runningNode = this.runtime.active();
+		if (runningNode != null) {
+			var _ = runningNode.initialValues.expect();
+			scheduler().execute(runningNode.valuePersistence::requireTable);
 		}
 	}
 

@@ -13,8 +13,8 @@ import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the engine of one run with the addresses of its seeds. Only the node thread
- * calls the methods, unless noted.
+ * Supplies the engine of one running node with the addresses of its seeds. Only the node
+ * thread calls the methods, unless noted.
  */
 final class SeedSearch {
 

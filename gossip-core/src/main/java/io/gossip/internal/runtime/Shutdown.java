@@ -12,11 +12,11 @@ import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.feature.comparison.ViewExchange;
-import io.gossip.internal.feature.ownership.OwnershipRun;
-import io.gossip.internal.feature.values.SavedValues;
-import io.gossip.internal.feature.values.ValueArrival;
+import io.gossip.internal.feature.ownership.OwnershipCoordinator;
+import io.gossip.internal.feature.values.InitialValuesLoader;
+import io.gossip.internal.feature.values.ValuePersistence;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.state.StateKeeper;
@@ -25,7 +25,7 @@ import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a run, in the order in which the methods stand here:
+ * Stops a running node, in the order in which the methods stand here:
  * <ol>
  * <li>{@link #drain}: the node gives up its keys, and waits for its jobs and listeners.
  * <li>{@link #leave}: it waits until the others have its last messages and job records.
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * others. {@link NodeRuntime#close()} leaves, halts and then ends the threads. Any thread
  * may begin each of the three steps, which continue on the node thread.
  */
-final class Shutdown implements RunListener {
+final class Shutdown implements NodeListener {
 
 	/** How long a leave without an earlier drain waits for jobs and listeners. */
 	private static final Duration WORK_TIMEOUT = Duration.ofSeconds(30);
@@ -62,7 +62,7 @@ final class Shutdown implements RunListener {
 
 	private final Startup startup;
 
-	private final OwnershipRun ownership;
+	private final OwnershipCoordinator ownership;
 
 	private final Resources resources;
 
@@ -84,7 +84,7 @@ final class Shutdown implements RunListener {
 	private long spreadNanos;
 
 	Shutdown(NodeComponents node, EngineDriver driver, PublishedState state, NodeLog log, Startup startup,
-			OwnershipRun ownership, Resources resources, Consumer<NodePhase> changePhase) {
+			OwnershipCoordinator ownership, Resources resources, Consumer<NodePhase> changePhase) {
 		this.scheduler = node.scheduler();
 		this.node = node;
 		this.driver = driver;
@@ -171,7 +171,7 @@ final class Shutdown implements RunListener {
 		this.left.complete(null);
 	}
 
-	/** Stops the run and, except on the node thread, waits until the port is free. */
+	/** Stops the node and, except on the node thread, waits until the port is free. */
 	void halt() {
 		this.driver.refuseInput();
 		if (this.scheduler.isNodeThread()) {
@@ -200,7 +200,7 @@ final class Shutdown implements RunListener {
 	}
 
 	/**
-	 * Returns whether an error has stopped the run, even if the node thread could not
+	 * Returns whether an error has stopped the node, even if the node thread could not
 	 * {@link #abort} it. Any thread may call this method.
 	 */
 	boolean hasFailed() {
@@ -234,7 +234,7 @@ final class Shutdown implements RunListener {
 			if (this.resources.keeper != null) {
 				this.resources.keeper.close();
 			}
-			this.resources.arrival.close();
+			this.resources.initialValues.close();
 			this.resources.values.close();
 			this.released = this.resources.endpoint.close();
 		}
@@ -271,7 +271,7 @@ final class Shutdown implements RunListener {
 	 * What a halt closes. There is a keeper only for a named node with a state directory.
 	 */
 	record Resources(Transport.Endpoint endpoint, ViewExchange exchange, @Nullable StateKeeper keeper,
-			SavedValues values, ValueArrival arrival) {
+			ValuePersistence values, InitialValuesLoader initialValues) {
 
 	}
 

@@ -18,7 +18,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.monitor.JoinMonitor;
 import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.Finding;
@@ -27,12 +27,12 @@ import io.gossip.internal.seeds.KnownSeeds;
 import io.gossip.internal.support.Scheduler;
 
 /**
- * Decides how long a run waits for its cluster. The engine asks the seeds that
+ * Decides how long a node waits for its cluster. The engine asks the seeds that
  * {@link SeedSearch} finds, and {@link Admission} judges their answers. This class
- * listens for the whole run, because a node that works alone may find its cluster at any
- * time. Only the node thread calls the methods, unless noted.
+ * listens until the node halts, because a node that works alone may find its cluster at
+ * any time. Only the node thread calls the methods, unless noted.
  */
-final class Startup implements RunListener {
+final class Startup implements NodeListener {
 
 	/**
 	 * This long before the join timeout, a node asks its seeds once more, so that it does

@@ -25,14 +25,16 @@ import org.jspecify.annotations.Nullable;
 public interface Transport {
 
 	/**
-	 * Acquires the addresses for one run of a node. This may block, and runs on the
-	 * thread that starts the node.
+	 * Acquires the addresses for one running node. This may block, and runs on the thread
+	 * that starts the node.
 	 * @throws GossipException if the port is in use
 	 * @throws InvalidSettingException if an address or the certificate cannot be used
 	 */
 	Endpoint bind(GossipConfig config);
 
-	/** The bound transport of one run. The node thread calls it, unless noted. */
+	/**
+	 * The bound transport of one running node. The node thread calls it, unless noted.
+	 */
 	interface Endpoint {
 
 		/** Returns the bound and the advertised address. Any thread may call this. */

@@ -87,7 +87,7 @@ public final class StateKeeper {
 		this.writer = new LimitedExecutor(scheduler, 1);
 	}
 
-	/** Reads the state with which this run begins. It blocks the starting thread. */
+	/** Reads the state with which the node starts. It blocks the starting thread. */
 	public Saved read() {
 		return new Saved(readVersions(), readJobs());
 	}

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestNodes;
@@ -71,7 +71,7 @@ class DamagedStateIT {
 	@ParameterizedTest
 	@MethodSource("invalidLines")
 	void aFileWithAnInvalidEntryIsSetAsideWithAWarning(String line) throws IOException {
-		List<StateFile.Entries> files = List.of(file().values(), file().jobs(JobMemory::isRestorable));
+		List<StateFile.Entries> files = List.of(file().values(), file().jobs(JobRecordTable::isRestorable));
 		for (StateFile.Entries entries : files) {
 			entries.file().write(entries.title() + "\n" + line + "\n");
 		}

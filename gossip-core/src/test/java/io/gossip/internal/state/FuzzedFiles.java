@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.text.Names;
 import io.gossip.revocation.FuzzedRevocations;
 
@@ -28,7 +28,7 @@ public final class FuzzedFiles {
 			String text = new String(bytes, StandardCharsets.UTF_8);
 			String entry = "\n" + Base64.getEncoder().encodeToString(bytes) + "\n";
 			StateFile.Entries values = file.values();
-			StateFile.Entries jobs = file.jobs(JobMemory::isRestorable);
+			StateFile.Entries jobs = file.jobs(JobRecordTable::isRestorable);
 			switch (kind) {
 				case 3 -> read(file.path(), text, file::read);
 				case 4 -> read(values.file().path(), text, values::read);

@@ -17,7 +17,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.feature.comparison.ViewExchange;
-import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.membership.TestMembers;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -44,13 +44,13 @@ class GoldenStateTests {
 			.build(), Assertions::fail);
 		file.write(new StateFile.Versions(7, 9));
 		file.values().write(List.of(new byte[] { 1, 2, 3 }, new byte[] { 4 }));
-		file.jobs(JobMemory::isRestorable).write(List.of(new byte[] { 5, 6 }));
+		file.jobs(JobRecordTable::isRestorable).write(List.of(new byte[] { 5, 6 }));
 		new Golden().add("state.name", file.path().getFileName())
 			.add("state", Files.readAllBytes(file.path()))
 			.add("values.name", file.values().file().path().getFileName())
 			.add("values", Files.readAllBytes(file.values().file().path()))
-			.add("jobs.name", file.jobs(JobMemory::isRestorable).file().path().getFileName())
-			.add("jobs", Files.readAllBytes(file.jobs(JobMemory::isRestorable).file().path()))
+			.add("jobs.name", file.jobs(JobRecordTable::isRestorable).file().path().getFileName())
+			.add("jobs", Files.readAllBytes(file.jobs(JobRecordTable::isRestorable).file().path()))
 			.assertMatches("state-files");
 		assertThat(file.read()).isEqualTo(new StateFile.Versions(7, 9));
 	}

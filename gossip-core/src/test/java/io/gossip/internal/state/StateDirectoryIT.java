@@ -14,7 +14,7 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
-import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.state.StateFile.Versions;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.CapturedLog;
@@ -222,7 +222,8 @@ class StateDirectoryIT {
 		StateFile file = file("n");
 		StateFile.Entries values = StateFile.Entries.ofValues(this.directory,
 				StateFile.fileName("cluster", NodeId.ofName(first.config().get(Settings.CLUSTER), "")));
-		List<Path> paths = List.of(file.path(), values.file().path(), file.jobs(JobMemory::isRestorable).file().path());
+		List<Path> paths = List.of(file.path(), values.file().path(),
+				file.jobs(JobRecordTable::isRestorable).file().path());
 		eventually("all is saved", () -> paths.stream().allMatch(Files::exists));
 		Files.move(this.directory, this.directory.resolveSibling("moved"));
 		if (isChanged) {
@@ -232,7 +233,7 @@ class StateDirectoryIT {
 		first.halt();
 		assertThat(file.read().incarnation()).isPositive();
 		assertThat(values.read()).hasSize(1);
-		assertThat(file.jobs(JobMemory::isRestorable).read()).hasSize(1);
+		assertThat(file.jobs(JobRecordTable::isRestorable).read()).hasSize(1);
 	}
 
 	@ParameterizedTest

@@ -52,7 +52,8 @@ public final class GossipJdbcValuesAutoConfiguration {
 			for (String pool : beans.getBeanNamesForType(DataSource.class)) {
 				beans.registerDependentBean(pool, "gossipJdbcValues");
 			}
-			builder.database(new ValueTable(dataSource, config.get(Settings.CLUSTER), properties.createsValueTable()));
+			builder
+				.database(new JdbcValueStore(dataSource, config.get(Settings.CLUSTER), properties.createsValueTable()));
 		};
 	}
 

@@ -69,8 +69,8 @@ class MariaDbValuesIT extends ValuesServerContract {
 	void aFirstDeploymentCreatesTheTableAfterItWasDeniedTheMissingOne() throws Exception {
 		execute("CREATE USER app");
 		execute("GRANT INSERT ON shop.* TO app");
-		ValueTable table = new ValueTable(new DriverManagerDataSource(url().replace("user=test", "user=app")), "shop",
-				true);
+		JdbcValueStore table = new JdbcValueStore(new DriverManagerDataSource(url().replace("user=test", "user=app")),
+				"shop", true);
 		assertThatExceptionOfType(ValueStore.Refusal.class).isThrownBy(table::read).withMessageContaining("denied");
 		execute("GRANT ALL ON shop.* TO app");
 		table.update((_) -> new ValueStore.Merged(Map.of("sms", new byte[1]), Set.of()));

@@ -82,8 +82,8 @@ class PostgresValuesIT extends ValuesServerContract {
 	}
 
 	/** Returns the table as the user {@code app} sees it. */
-	private ValueTable tableOfUser(String parameters, UnaryOperator<DataSource> wrapper) {
-		return new ValueTable(
+	private JdbcValueStore tableOfUser(String parameters, UnaryOperator<DataSource> wrapper) {
+		return new JdbcValueStore(
 				wrapper.apply(new DriverManagerDataSource(url().replace("user=test", "user=app") + parameters)), "shop",
 				true);
 	}
@@ -107,7 +107,7 @@ class PostgresValuesIT extends ValuesServerContract {
 	void aTableInASchemaThatTheUserMayNotUseIsDeniedAndNotMissing(String schema, String parameters) throws Exception {
 		execute("CREATE USER app; CREATE SCHEMA " + schema);
 		try {
-			ValueTable table = tableOfUser(parameters, UnaryOperator.identity());
+			JdbcValueStore table = tableOfUser(parameters, UnaryOperator.identity());
 			assertThat(table.read().entries()).as("before the migration").isEmpty();
 			execute("CREATE TABLE " + schema + ".gossip_values ()");
 			assertThatExceptionOfType(ValueStore.Refusal.class).isThrownBy(table::read)
@@ -182,7 +182,7 @@ class PostgresValuesIT extends ValuesServerContract {
 	void aComparisonLearnsThatAnEmptyTableWithoutAKeyLacksAllEntries() throws SQLException {
 		execute("CREATE TABLE gossip_values (cluster_name TEXT, id TEXT, entry TEXT, saved BIGINT)");
 		List<List<byte[]>> stored = new ArrayList<>();
-		ValueTable table = new ValueTable(new DriverManagerDataSource(url()), "shop", true);
+		JdbcValueStore table = new JdbcValueStore(new DriverManagerDataSource(url()), "shop", true);
 		assertThatIOException().isThrownBy(() -> table.update((entries) -> {
 			stored.add(entries);
 			return new ValueStore.Merged(Map.of("sms", new byte[1]), Set.of());

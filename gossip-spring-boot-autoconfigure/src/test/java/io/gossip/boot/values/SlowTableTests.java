@@ -23,7 +23,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
-import io.gossip.internal.feature.values.ValueSites;
+import io.gossip.internal.feature.values.ValueStoreLocations;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
@@ -101,8 +101,8 @@ class SlowTableTests {
 						.set(Settings.SERVICE, "shop")
 						.set(Settings.VALUES_STORE, ValueStorage.JDBC)
 						.build(),
-					seeds,
-					new ValueSites(new ValueTable(this.database, "shop", true), this.stateDirectory, null, "", true));
+					seeds, new ValueStoreLocations(new JdbcValueStore(this.database, "shop", true), this.stateDirectory,
+							null, "", true));
 	}
 
 	private <T> T start(Class<T> application, SeedProvider seeds, String... arguments) {
@@ -165,7 +165,7 @@ class SlowTableTests {
 			.install(GossipConfig.builder()
 				.set(Settings.SERVICE, "gateway")
 				.set(Settings.VALUES_STORE, ValueStorage.MEMORY)
-				.build(), null, ValueSites.NONE);
+				.build(), null, ValueStoreLocations.NONE);
 		gateway.start();
 		this.world.run(Duration.ofSeconds(2));
 		gateway.cluster().values().put("gateway.version", "7");

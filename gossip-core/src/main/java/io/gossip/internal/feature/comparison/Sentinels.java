@@ -21,7 +21,7 @@ import io.gossip.TopicMessage;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.SentinelStatus;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.feature.topics.NodeTopics;
 import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * finds its name there publishes its view hash on a reserved topic after each change. Any
  * thread may call the methods.
  */
-public final class Sentinels implements RunListener {
+public final class Sentinels implements NodeListener {
 
 	/** A sentinel waits this long before it publishes, because changes come in bursts. */
 	private static final long SETTLING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

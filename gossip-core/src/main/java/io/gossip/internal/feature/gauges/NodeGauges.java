@@ -58,7 +58,7 @@ public final class NodeGauges implements Gauges {
 		this.lane = callbacks.newLane();
 	}
 
-	/** Forgets the readings of the previous run. */
+	/** Forgets the readings of the previous running node. */
 	public void started() {
 		this.results.clear();
 		planRound(0);

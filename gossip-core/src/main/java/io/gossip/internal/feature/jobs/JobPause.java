@@ -40,7 +40,8 @@ public record JobPause(JobStatus.@Nullable Pause active, Instant changed, Instan
 		if (isValid && fields.group(1).equals("paused")) {
 			return new JobPause(new JobStatus.Pause(time, value.writer(), value.user()), value.time(), Instant.EPOCH);
 		}
-		return new JobPause(null, value.time(), time.isAfter(now.plus(JobMemory.MAX_AHEAD)) ? Instant.EPOCH : time);
+		return new JobPause(null, value.time(),
+				time.isAfter(now.plus(JobRecordTable.MAX_AHEAD)) ? Instant.EPOCH : time);
 	}
 
 	public boolean isActive() {

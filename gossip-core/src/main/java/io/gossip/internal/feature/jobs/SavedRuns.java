@@ -81,7 +81,7 @@ public final class SavedRuns {
 
 	/** Merges the saved record of each job that this node owns, and saves the result. */
 	public void review() {
-		if (!this.store.keepsRuns() && this.fromFile.isEmpty()) {
+		if (!this.store.keepsJobRuns() && this.fromFile.isEmpty()) {
 			return;
 		}
 		this.slots.keySet().retainAll(this.overview.jobs().names());
@@ -91,7 +91,7 @@ public final class SavedRuns {
 				continue;
 			}
 			Slot slot = slotOf(job);
-			String text = this.store.keepsRuns() ? this.store.savedRun(slot.id) : null;
+			String text = this.store.keepsJobRuns() ? this.store.savedRun(slot.id) : null;
 			Optional<JobRecord> stored = Optional.empty();
 			if (!Objects.equals(text, slot.seen)) {
 				slot.seen = text;
@@ -147,7 +147,7 @@ public final class SavedRuns {
 	 */
 	public CompletableFuture<Void> save(JobRecord record) {
 		Declaration job = this.overview.jobs().find(record.id());
-		if (job == null || !this.store.keepsRuns()) {
+		if (job == null || !this.store.keepsJobRuns()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		Slot slot = slotOf(job);
@@ -155,7 +155,7 @@ public final class SavedRuns {
 			slot.written = record;
 			String text = job.isRare() ? encode(record) : null;
 			if (!Objects.equals(text, this.store.savedRun(slot.id))) {
-				slot.saving = this.store.saveRun(slot.id, text);
+				slot.saving = this.store.saveJobRun(slot.id, text);
 			}
 		}
 		return slot.saving;
@@ -166,14 +166,14 @@ public final class SavedRuns {
 	 * day.
 	 */
 	public void sweep() {
-		if (!this.store.keepsRuns() || !this.host.isMember()) {
+		if (!this.store.keepsJobRuns() || !this.host.isMember()) {
 			return;
 		}
-		Instant oldest = this.overview.scheduler().now().minus(JobMemory.RETENTION);
+		Instant oldest = this.overview.scheduler().now().minus(JobRecordTable.RETENTION);
 		this.store.savedRuns().forEach((id, value) -> {
 			if (value.time().isBefore(oldest)
 					&& decode(id, value.value()).map(JobRecord::next).filter(oldest::isBefore).isEmpty()) {
-				var _ = this.store.saveRun(id, null);
+				var _ = this.store.saveJobRun(id, null);
 			}
 		});
 		this.overview.scheduler().schedule(SWEEP_INTERVAL.toNanos(), this::sweep);
@@ -200,7 +200,7 @@ public final class SavedRuns {
 	public interface Store {
 
 		/** Returns whether this node has a database or a state directory for them. */
-		boolean keepsRuns();
+		boolean keepsJobRuns();
 
 		@Nullable String savedRun(String id);
 
@@ -209,7 +209,7 @@ public final class SavedRuns {
 		/**
 		 * Changes or removes a value, and completes when the attempt to save it is over.
 		 */
-		CompletableFuture<Void> saveRun(String id, @Nullable String text);
+		CompletableFuture<Void> saveJobRun(String id, @Nullable String text);
 
 	}
 

@@ -30,7 +30,7 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 		Member best = (isCandidate() && this.scopes.contains(key.scope()) && !this.delayed.contains(key)) ? this.self
 				: null;
 		for (Rival rival : this.rivals) {
-			if (!rival.isGone && rival.statement.wants(key)
+			if (!rival.isGone && rival.ownershipState.wants(key)
 					&& (best == null || ranking.compare(rival.member, best) > 0)) {
 				best = rival.member;
 			}
@@ -62,7 +62,7 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 
 	/** Returns how many instances of this node's service can own keys or jobs. */
 	int candidates() {
-		return (isCandidate() ? 1 : 0) + (int) present().filter((rival) -> rival.statement.isCandidate()).count();
+		return (isCandidate() ? 1 : 0) + (int) present().filter((rival) -> rival.ownershipState.isCandidate()).count();
 	}
 
 	Stream<Rival> present() {
@@ -73,14 +73,14 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 	 * Another instance of the service.
 	 *
 	 * @param member the instance
-	 * @param statement its last statement
+	 * @param ownershipState its last ownership state
 	 * @param isGone whether it has failed or become unreachable, and its settling time is
 	 * running
 	 */
-	record Rival(Member member, Statement statement, boolean isGone) {
+	record Rival(Member member, OwnershipState ownershipState, boolean isGone) {
 
 		private boolean mayHold(Key key, Member self) {
-			return this.statement.busy().contains(key) || (this.isGone && this.statement.wants(key)
+			return this.ownershipState.busy().contains(key) || (this.isGone && this.ownershipState.wants(key)
 					&& KeyOwner.ranking(key.name()).compare(this.member, self) >= 0);
 		}
 

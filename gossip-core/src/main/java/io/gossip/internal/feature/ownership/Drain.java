@@ -60,7 +60,7 @@ final class Drain {
 	}
 
 	private Set<Key> running() {
-		return this.context.work()
+		return this.context.permits()
 			.items()
 			.stream()
 			.map((item) -> item.key)
@@ -76,7 +76,7 @@ final class Drain {
 								+ timeout.toMillis() + " ms, and interrupts the jobs among it. The next owner"
 								+ " repeats scheduled runs. Let the work end sooner, or allow the shutdown more time,"
 								+ " which in Spring Boot is spring.lifecycle.timeout-per-shutdown-phase.");
-			this.context.work().interrupt();
+			this.context.permits().interrupt();
 		}
 		end();
 	}

@@ -16,47 +16,47 @@ import io.gossip.internal.feature.jobs.JobRecord;
 import io.gossip.internal.feature.jobs.JobTerms;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the jobs' side of the {@link RunningWork} and its {@link Assignment}. */
-record JobPlacements(RunningWork work) implements JobOwners {
+/** Shows the jobs' side of the {@link WorkPermits} and its {@link Assignment}. */
+record JobPlacements(WorkPermits permits) implements JobOwners {
 
 	@Override
 	public @Nullable Placement placementOf(String job) {
-		Assignment assignment = this.work.assignment();
+		Assignment assignment = this.permits.assignment();
 		return (assignment != null) ? new OfJob(assignment, Key.ofJob(job)) : null;
 	}
 
 	@Override
 	public Stream<String> declaredByOthers() {
-		return Stream.ofNullable(this.work.assignment())
+		return Stream.ofNullable(this.permits.assignment())
 			.flatMap((assignment) -> assignment.rivals().stream())
-			.flatMap((rival) -> rival.statement().scopes().stream())
+			.flatMap((rival) -> rival.ownershipState().scopes().stream())
 			.filter(Key::isJob)
 			.map(Key::name);
 	}
 
 	@Override
 	public @Nullable JobRecord recordOf(String id) {
-		return this.work.recordOf(id);
+		return this.permits.recordOf(id);
 	}
 
 	@Override
 	public boolean isRunning(String job) {
-		return this.work.isRunning(Key.ofJob(job));
+		return this.permits.isRunning(Key.ofJob(job));
 	}
 
 	@Override
 	public Set<String> starting() {
-		return this.work.starting();
+		return this.permits.starting();
 	}
 
 	@Override
 	public CompletableFuture<Void> when(BooleanSupplier condition, Duration timeout) {
-		return Objects.requireNonNull(this.work.coordinator()).when(condition, timeout);
+		return Objects.requireNonNull(this.permits.coordinator()).when(condition, timeout);
 	}
 
 	@Override
 	public void changed() {
-		this.work.changed();
+		this.permits.changed();
 	}
 
 	record OfJob(Assignment assignment, Key job) implements Placement {
@@ -91,8 +91,8 @@ record JobPlacements(RunningWork work) implements JobOwners {
 			return assignee() == null
 					&& ((this.assignment.isCandidate() && isDelayed(self(), this.assignment.delayed()))
 							|| this.assignment.present()
-								.anyMatch((rival) -> rival.statement().isCandidate()
-										&& isDelayed(rival.member(), rival.statement().delayed())));
+								.anyMatch((rival) -> rival.ownershipState().isCandidate()
+										&& isDelayed(rival.member(), rival.ownershipState().delayed())));
 		}
 
 		/** An instance that waits for its table lists all its jobs as delayed. */
@@ -103,16 +103,17 @@ record JobPlacements(RunningWork work) implements JobOwners {
 		@Override
 		public boolean isIdle() {
 			return this.assignment.state().isEstablished() && assignee() == null
-					&& this.assignment.rivals().stream().noneMatch((rival) -> rival.statement().wants(this.job));
+					&& this.assignment.rivals().stream().noneMatch((rival) -> rival.ownershipState().wants(this.job));
 		}
 
 		@Override
 		public boolean isRunning(JobRecord record) {
-			return record.isUnfinished() && ((self().name().equals(record.runner())
-					&& !this.assignment.delayed().contains(this.job))
-					|| this.assignment.present()
-						.anyMatch((rival) -> rival.member().name().equals(record.runner())
-								&& (rival.statement().wants(this.job) || rival.statement().busy().contains(this.job))));
+			return record.isUnfinished()
+					&& ((self().name().equals(record.runner()) && !this.assignment.delayed().contains(this.job))
+							|| this.assignment.present()
+								.anyMatch((rival) -> rival.member().name().equals(record.runner())
+										&& (rival.ownershipState().wants(this.job)
+												|| rival.ownershipState().busy().contains(this.job))));
 		}
 
 		@Override
@@ -129,7 +130,7 @@ record JobPlacements(RunningWork work) implements JobOwners {
 		}
 
 		private @Nullable JobTerms termsOf(Assignment.Rival rival) {
-			return rival.statement().terms().get(this.job.name());
+			return rival.ownershipState().terms().get(this.job.name());
 		}
 
 	}

@@ -12,7 +12,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
-import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 
@@ -31,7 +31,7 @@ final class JobRecordBackups {
 
 	private final ReportChannel channel;
 
-	private final JobMemory memory;
+	private final JobRecordTable recordTable;
 
 	private final BooleanSupplier isMember;
 
@@ -43,11 +43,11 @@ final class JobRecordBackups {
 	/** The copies that other members should have, all of which have been sent. */
 	private Set<Copy> wanted = Set.of();
 
-	JobRecordBackups(Scheduler scheduler, OwnershipNode node, ReportChannel channel, JobMemory memory,
+	JobRecordBackups(Scheduler scheduler, OwnershipNode node, ReportChannel channel, JobRecordTable recordTable,
 			BooleanSupplier isMember) {
 		this.node = node;
 		this.channel = channel;
-		this.memory = memory;
+		this.recordTable = recordTable;
 		this.isMember = isMember;
 		this.retry = CoalescingTask.delayed(scheduler, RETRY_NANOS, this::repeat);
 	}
@@ -79,9 +79,9 @@ final class JobRecordBackups {
 			// version.
 			this.channel.send(delivery.sender(), delivery.relay(),
 					new OwnershipReport(report.service(), report.version(), report.confirmed(), report.version(), false,
-							null, isNew ? this.memory.all(report.service()) : List.of()));
+							null, isNew ? this.recordTable.all(report.service()) : List.of()));
 		}
-		else if (report.isCopy() && this.memory.services().contains(report.service())) {
+		else if (report.isCopy() && this.recordTable.services().contains(report.service())) {
 			this.confirmed.add(Copy.of(report.service(), delivery.sender()));
 		}
 	}
@@ -93,13 +93,13 @@ final class JobRecordBackups {
 	void passOn() {
 		Set<Copy> sent = this.wanted;
 		this.wanted = new LinkedHashSet<>();
-		for (String service : this.memory.services()) {
+		for (String service : this.recordTable.services()) {
 			for (Member keeper : findKeepers(service)) {
 				Copy copy = Copy.of(service, keeper);
 				this.wanted.add(copy);
 				if (!sent.contains(copy) && !this.confirmed.contains(copy)) {
 					this.channel.send(keeper, null,
-							new OwnershipReport(service, 0, 0, 0, true, null, this.memory.all(service)));
+							new OwnershipReport(service, 0, 0, 0, true, null, this.recordTable.all(service)));
 					this.retry.request();
 				}
 			}

@@ -69,7 +69,7 @@ public final class NodeOwnership implements Ownership {
 
 	private final Callbacks callbacks;
 
-	private final RunningWork work;
+	private final WorkPermits permits;
 
 	private final Supplier<ClusterView> view;
 
@@ -99,11 +99,11 @@ public final class NodeOwnership implements Ownership {
 
 	private volatile @Nullable Candidates candidates;
 
-	NodeOwnership(Scheduler scheduler, Callbacks callbacks, RunningWork work, Supplier<ClusterView> view,
+	NodeOwnership(Scheduler scheduler, Callbacks callbacks, WorkPermits permits, Supplier<ClusterView> view,
 			BooleanSupplier isUnready) {
 		this.scheduler = scheduler;
 		this.callbacks = callbacks;
-		this.work = work;
+		this.permits = permits;
 		this.view = view;
 		this.isUnready = isUnready;
 		this.subscribers = new Listeners<>(callbacks);
@@ -116,8 +116,8 @@ public final class NodeOwnership implements Ownership {
 	public Ownership use() {
 		if (this.isUsed.compareAndSet(false, true)) {
 			this.usedNanos = this.scheduler.nanoTime();
-			RunningWork.Coordinator coordinator = this.work.coordinator();
-			this.work.changed();
+			WorkPermits.Coordinator coordinator = this.permits.coordinator();
+			this.permits.changed();
 			if (coordinator == null || !coordinator.isMember()
 					|| !this.scheduler.execute(() -> awaitDecision(coordinator))) {
 				this.decided.complete(null);
@@ -130,7 +130,7 @@ public final class NodeOwnership implements Ownership {
 		return this;
 	}
 
-	private void awaitDecision(RunningWork.Coordinator coordinator) {
+	private void awaitDecision(WorkPermits.Coordinator coordinator) {
 		var _ = coordinator.whenDecided(FIRST_USE_TIMEOUT).thenRun(() -> this.decided.complete(null));
 	}
 
@@ -148,7 +148,7 @@ public final class NodeOwnership implements Ownership {
 
 	private boolean isSkipped(Key key) {
 		return !this.skipped.isEmpty() && this.skipped.remove(key)
-				&& this.scheduler.nanoTime() - this.usedNanos < SKIP_NANOS && !this.work.isRunning(key);
+				&& this.scheduler.nanoTime() - this.usedNanos < SKIP_NANOS && !this.permits.isRunning(key);
 	}
 
 	/** Returns the keys whose gain is being repeated, because a listener has thrown. */
@@ -189,24 +189,24 @@ public final class NodeOwnership implements Ownership {
 	@Override
 	public boolean owns(String key) {
 		Key wanted = Key.of(key);
-		boolean isOwner = !isSkipped(wanted) && this.work.owns(wanted);
+		boolean isOwner = !isSkipped(wanted) && this.permits.owns(wanted);
 		// The first use may come from a trigger that has yet to fire on other instances.
-		if (isOwner && this.scheduler.nanoTime() - this.usedNanos < RunningWork.RECENT_NANOS) {
-			this.work.remember(wanted);
+		if (isOwner && this.scheduler.nanoTime() - this.usedNanos < WorkPermits.RECENT_NANOS) {
+			this.permits.remember(wanted);
 		}
 		return isOwner;
 	}
 
 	@Override
 	public Optional<Member> ownerOf(String key) {
-		return Optional.ofNullable(this.work.ownerOf(Key.of(key)));
+		return Optional.ofNullable(this.permits.ownerOf(Key.of(key)));
 	}
 
 	@Override
 	public Optional<Member> ownerOf(String service, String key) {
 		Objects.requireNonNull(key, "key");
 		Objects.requireNonNull(service, "service");
-		Assignment current = this.work.assignment();
+		Assignment current = this.permits.assignment();
 		if (current == null) {
 			return Optional.empty();
 		}
@@ -240,7 +240,7 @@ public final class NodeOwnership implements Ownership {
 		if (this.jobKeys.size() < MAX_JOB_KEYS) {
 			this.jobKeys.add(wanted);
 		}
-		RunningWork.Item item = isSkipped(wanted) ? null : this.work.tryBegin(wanted);
+		WorkPermits.Item item = isSkipped(wanted) ? null : this.permits.tryBegin(wanted);
 		if (item == null) {
 			warnIfStarting(wanted);
 			return false;
@@ -261,7 +261,7 @@ public final class NodeOwnership implements Ownership {
 	 */
 	private void warnIfStarting(Key key) {
 		if (Thread.currentThread().threadId() == this.startingThreadId
-				&& (this.work.coordinator() == null || this.isUnready.getAsBoolean())
+				&& (this.permits.coordinator() == null || this.isUnready.getAsBoolean())
 				&& !this.hasWarnedOfStart.getAndSet(true)) {
 			LOGGER.warn("runIfOwner has skipped {}, because it was called while the application starts, and no instance"
 					+ " owns a key before it is ready. Use Ownership.watch instead", key);
@@ -301,9 +301,9 @@ public final class NodeOwnership implements Ownership {
 	}
 
 	public OwnershipStatus status() {
-		Assignment current = this.work.assignment();
+		Assignment current = this.permits.assignment();
 		SortedMap<String, Optional<Member>> owners = new TreeMap<>();
-		knownKeys().forEach((key) -> owners.put(key.name(), Optional.ofNullable(this.work.ownerOf(key))));
+		knownKeys().forEach((key) -> owners.put(key.name(), Optional.ofNullable(this.permits.ownerOf(key))));
 		if (current == null) {
 			return new OwnershipStatus("it is not a member of a cluster", null, owners);
 		}
@@ -332,7 +332,7 @@ public final class NodeOwnership implements Ownership {
 		private @Nullable Member announced;
 
 		/** Set from before the listener gains the key until it has handled its loss. */
-		private RunningWork.@Nullable Item held;
+		private WorkPermits.@Nullable Item held;
 
 		private long calls;
 
@@ -348,7 +348,7 @@ public final class NodeOwnership implements Ownership {
 		}
 
 		private void announce() {
-			RunningWork.Item item = this.held;
+			WorkPermits.Item item = this.held;
 			if (item != null && (this.isClosed || !item.isPermitted())) {
 				this.failedGains.set(0);
 				tell(otherOwner(), false);
@@ -356,7 +356,7 @@ public final class NodeOwnership implements Ownership {
 				item = null;
 			}
 			if (item == null && !this.isClosed) {
-				item = NodeOwnership.this.work.tryBeginListener(this.key);
+				item = NodeOwnership.this.permits.tryBeginListener(this.key);
 			}
 			this.held = item;
 			tell((item != null) ? item.begunUnder.self() : otherOwner(), item != null);
@@ -367,7 +367,7 @@ public final class NodeOwnership implements Ownership {
 		 * The delay grows, because that also restarts the listeners that have not failed.
 		 */
 		private void repeatGainLater() {
-			RunningWork.Item item = this.held;
+			WorkPermits.Item item = this.held;
 			long delayNanos = Math.min(MIN_RETRY_DELAY.toNanos() << Math.min(this.failedGains.getAndIncrement(), 10),
 					MAX_RETRY_DELAY.toNanos());
 			// The spread keeps many keys from hitting a database together again.
@@ -381,7 +381,7 @@ public final class NodeOwnership implements Ownership {
 		}
 
 		private @Nullable Member otherOwner() {
-			Assignment current = NodeOwnership.this.work.assignment();
+			Assignment current = NodeOwnership.this.permits.assignment();
 			Member owner = (current != null) ? current.ownerOf(this.key) : null;
 			return (current != null && current.self().equals(owner)) ? null : owner;
 		}

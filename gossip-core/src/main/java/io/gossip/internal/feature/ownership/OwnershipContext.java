@@ -20,13 +20,13 @@ import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 
 /**
- * The parts of a node that ownership uses, and that outlive its runs.
+ * The parts of a node that ownership uses, and that outlive a restart.
  *
  * @param config the settings
  * @param scheduler time and threads
  * @param warnings the store of warnings
  * @param counters the counters
- * @param work what is running in this process
+ * @param permits what is running in this process
  * @param keys the application's side of ownership
  * @param jobs the jobs that the application has declared
  * @param requests the requests for extra runs of jobs
@@ -34,21 +34,21 @@ import io.gossip.internal.support.Warnings;
  * @param api the application's side of jobs
  */
 public record OwnershipContext(GossipConfig config, Scheduler scheduler, Warnings warnings, Counters counters,
-		RunningWork work, NodeOwnership keys, JobDeclarations jobs, JobRequests requests, JobOverview overview,
+		WorkPermits permits, NodeOwnership keys, JobDeclarations jobs, JobRequests requests, JobOverview overview,
 		NodeJobs api) {
 
 	/** Creates the parts that only ownership needs. */
 	public static OwnershipContext of(GossipConfig config, Scheduler scheduler, Callbacks callbacks, Warnings warnings,
 			Counters counters, Supplier<ClusterView> view, BooleanSupplier isUnready, NodeCalls calls,
 			Topic<String> requestTopic, JobPauses.Store store) {
-		RunningWork work = new RunningWork(scheduler);
-		JobDeclarations jobs = new JobDeclarations(scheduler, callbacks, counters, work::changed);
-		JobOwners owners = new JobPlacements(work);
+		WorkPermits permits = new WorkPermits(scheduler);
+		JobDeclarations jobs = new JobDeclarations(scheduler, callbacks, counters, permits::changed);
+		JobOwners owners = new JobPlacements(permits);
 		JobPauses pauses = new JobPauses(config, scheduler, calls, owners, jobs, store);
 		JobOverview overview = new JobOverview(scheduler, owners, jobs, pauses);
 		JobRequests requests = new JobRequests(counters, overview, requestTopic);
-		return new OwnershipContext(config, scheduler, warnings, counters, work,
-				new NodeOwnership(scheduler, callbacks, work, view, isUnready), jobs, requests, overview,
+		return new OwnershipContext(config, scheduler, warnings, counters, permits,
+				new NodeOwnership(scheduler, callbacks, permits, view, isUnready), jobs, requests, overview,
 				new NodeJobs(jobs, calls, requests, pauses, null));
 	}
 

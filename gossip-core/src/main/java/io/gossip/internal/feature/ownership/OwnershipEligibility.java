@@ -16,7 +16,7 @@ import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node is a candidate for keys during one of its runs. Before it
+ * Decides whether this node is a candidate for keys while it is running. Before it
  * becomes one, it must be <em>established</em>, which means that it has heard from every
  * instance that may hold keys. An established peer can confirm that with its roster.
  * Without one, this node waits for the settling time, in which it would hear of any other
@@ -43,7 +43,7 @@ final class OwnershipEligibility {
 
 	private final long takeoverNanos;
 
-	/** Whether a running cluster may know this node's address from an earlier run. */
+	/** Whether a running cluster may know this node's address from an earlier start. */
 	private final boolean isFindable;
 
 	/** The time within which such a cluster contacts a seed that is back. */

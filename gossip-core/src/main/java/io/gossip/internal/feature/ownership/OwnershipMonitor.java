@@ -87,7 +87,7 @@ final class OwnershipMonitor {
 	/** Returns the instance that keeps this node from a key which is assigned to it. */
 	private static @Nullable Member findHolder(Key key, Assignment assignment) {
 		return assignment.present()
-			.filter((rival) -> rival.statement().busy().contains(key) && assignment.isAssigned(key))
+			.filter((rival) -> rival.ownershipState().busy().contains(key) && assignment.isAssigned(key))
 			.map(Assignment.Rival::member)
 			.findFirst()
 			.orElse(null);
@@ -180,7 +180,7 @@ final class OwnershipMonitor {
 		}
 		// A scheduled job may take long, and is reported only once it is overdue.
 		assignment.present()
-			.forEach((rival) -> rival.statement()
+			.forEach((rival) -> rival.ownershipState()
 				.busy()
 				.stream()
 				.filter((key) -> assignment.isAssigned(key) && !key.isJob())
@@ -188,7 +188,7 @@ final class OwnershipMonitor {
 						() -> "The handover of " + key + " to this instance hangs, because a job or listener of "
 								+ rival.member().name() + " has been working on it for more than 30 s since it moved."
 								+ " If that is not normal, take a thread dump there, and restart it.")));
-		for (RunningWork.Item item : this.context.work().items()) {
+		for (WorkPermits.Item item : this.context.permits().items()) {
 			if (!item.isListener && !assignment.isAssigned(item.key) && !item.key.isJob()) {
 				add(Warning.HANDOVER_HANGS, item.key.toString(),
 						() -> "The handover of " + item.key + " hangs, because its job is still running here more than"
@@ -225,7 +225,7 @@ final class OwnershipMonitor {
 
 	/** Only the instance that should run a job warns, or all if there is none. */
 	private void checkJob(Key key, Assignment assignment) {
-		JobRecord record = this.context.work().recordOf(key.name());
+		JobRecord record = this.context.permits().recordOf(key.name());
 		JobOwners.Placement placement = new JobPlacements.OfJob(assignment, key);
 		Instant due = (record != null) ? this.context.overview().deadlineOf(record, placement) : null;
 		boolean isOrphaned = assignment.assignee(key) == null && assignment.candidates() > 0;

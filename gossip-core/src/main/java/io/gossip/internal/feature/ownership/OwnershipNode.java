@@ -5,14 +5,14 @@ import java.util.concurrent.CompletableFuture;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
-import io.gossip.internal.feature.jobs.JobMemory;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.feature.jobs.SavedRuns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ownership needs from a run of the node. Only the node thread calls the methods.
+ * What ownership needs from a running node. Only the node thread calls the methods.
  */
-public interface OwnershipNode extends JobMemory.Storage, SavedRuns.Store {
+public interface OwnershipNode extends JobRecordTable.Storage, SavedRuns.Store {
 
 	ClusterView view();
 
@@ -31,7 +31,8 @@ public interface OwnershipNode extends JobMemory.Storage, SavedRuns.Store {
 	CompletableFuture<Void> whenValuesKnown();
 
 	/**
-	 * Publishes the metadata again, because {@link OwnershipRun#describe} has changed.
+	 * Publishes the metadata again, because {@link OwnershipCoordinator#describe} has
+	 * changed.
 	 */
 	void publishMetadata();
 

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * everything.
  * @param confirmed the version of the receiver's last report that the sender has applied
  * @param wantsReply whether the sender waits for a confirmation
- * @param statement the sender's statement, or null if it is unchanged
+ * @param ownershipState the sender's ownership state, or null if it is unchanged
  * @param records what the sender remembers of some jobs
  */
 record OwnershipReport(String service, long version, long base, long confirmed, boolean wantsReply,
-		@Nullable Statement statement, List<JobRecord> records) {
+		@Nullable OwnershipState ownershipState, List<JobRecord> records) {
 
 	/**
 	 * Begins the optional end of a report, with the terms of jobs and the details of
@@ -51,9 +51,9 @@ record OwnershipReport(String service, long version, long base, long confirmed, 
 			out.writeLong(this.base);
 			out.writeLong(this.confirmed);
 			out.writeBoolean(this.wantsReply);
-			out.writeBoolean(this.statement != null);
-			if (this.statement != null) {
-				this.statement.write(out);
+			out.writeBoolean(this.ownershipState != null);
+			if (this.ownershipState != null) {
+				this.ownershipState.write(out);
 			}
 			out.writeInt(this.records.size());
 			for (JobRecord record : this.records) {
@@ -64,7 +64,7 @@ record OwnershipReport(String service, long version, long base, long confirmed, 
 	}
 
 	private void writeExtension(DataOutput out) throws IOException {
-		Map<String, JobTerms> terms = (this.statement != null) ? this.statement.terms() : Map.of();
+		Map<String, JobTerms> terms = (this.ownershipState != null) ? this.ownershipState.terms() : Map.of();
 		if (!terms.isEmpty()
 				|| this.records.stream().anyMatch((record) -> !record.details().equals(JobRecord.Details.NONE))) {
 			out.writeByte(EXTENSION);
@@ -82,14 +82,14 @@ record OwnershipReport(String service, long version, long base, long confirmed, 
 			detailed.add(record.with(JobRecord.Details.read(in)));
 		}
 		return new OwnershipReport(this.service, this.version, this.base, this.confirmed, this.wantsReply,
-				(this.statement != null) ? this.statement.withTerms(terms) : null, detailed);
+				(this.ownershipState != null) ? this.ownershipState.withTerms(terms) : null, detailed);
 	}
 
 	/** Reads a report, and ignores further bytes, which a later version may add. */
 	static OwnershipReport decode(byte[] bytes) throws IOException {
 		DataInputStream in = DataStreams.reader(bytes);
 		OwnershipReport report = new OwnershipReport(DataStreams.readService(in), in.readLong(), in.readLong(),
-				in.readLong(), in.readBoolean(), in.readBoolean() ? Statement.read(in) : null, new ArrayList<>());
+				in.readLong(), in.readBoolean(), in.readBoolean() ? OwnershipState.read(in) : null, new ArrayList<>());
 		if (report.version < 0 || report.base < 0 || report.confirmed < 0) {
 			throw new IOException("a version is negative");
 		}

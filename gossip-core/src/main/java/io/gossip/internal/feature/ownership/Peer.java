@@ -20,7 +20,7 @@ final class Peer {
 
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-	/** How often a statement is repeated, so that a forged one does not last. */
+	/** How often an ownership state is repeated, so that a forged one does not last. */
 	private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	final boolean isBackup;
@@ -35,16 +35,17 @@ final class Peer {
 
 	Member member;
 
-	/** The peer's last statement, or null before its first report. */
-	@Nullable Statement heard;
+	/** The peer's last ownership state, or null before its first report. */
+	@Nullable OwnershipState heard;
 
 	long heardVersion;
 
-	/** This node's current statement for the peer. */
-	Statement told = Statement.NONE;
+	/** This node's current ownership state for the peer. */
+	OwnershipState told = OwnershipState.NONE;
 
 	/**
-	 * Until it has confirmed this version, the peer gets the statement and all records.
+	 * Until it has confirmed this version, the peer gets the ownership state and all
+	 * records.
 	 */
 	long fullVersion;
 
@@ -63,7 +64,7 @@ final class Peer {
 
 	long sentNanos;
 
-	/** When the last report with the statement was sent. */
+	/** When the last report with the ownership state was sent. */
 	long fullSentNanos;
 
 	boolean wantsReply;
@@ -87,13 +88,13 @@ final class Peer {
 		return this.member.equals(other) && this.member.startId() == other.startId();
 	}
 
-	Statement statement() {
-		return (this.heard != null) ? this.heard : Statement.NONE;
+	OwnershipState ownershipState() {
+		return (this.heard != null) ? this.heard : OwnershipState.NONE;
 	}
 
 	/** Returns whether the peer uses ownership, so that it may hold or want keys. */
 	boolean takesPart() {
-		return !this.isBackup && (Role.of(this.member).takesPart() || !statement().scopes().isEmpty());
+		return !this.isBackup && (Role.of(this.member).takesPart() || !ownershipState().scopes().isEmpty());
 	}
 
 	/** Returns whether this node cannot do without the peer's confirmation. */

@@ -17,14 +17,15 @@ import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.feature.jobs.JobMemory;
 import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges statements and the records of jobs with the other instances of this node's
- * service, and records with its backups. A node that takes part repeats each report until
- * it is confirmed. Any other node only answers. Only the node thread calls the methods.
+ * Exchanges ownership states and the records of jobs with the other instances of this
+ * node's service, and records with its backups. A node that takes part repeats each
+ * report until it is confirmed. Any other node only answers. Only the node thread calls
+ * the methods.
  */
 final class Peers {
 
@@ -35,7 +36,7 @@ final class Peers {
 
 	private final ReportChannel channel;
 
-	private final JobMemory memory;
+	private final JobRecordTable recordTable;
 
 	private final String service;
 
@@ -56,10 +57,10 @@ final class Peers {
 
 	private long version;
 
-	Peers(OwnershipNode node, ReportChannel channel, JobMemory memory, String service, GossipConfig config) {
+	Peers(OwnershipNode node, ReportChannel channel, JobRecordTable recordTable, String service, GossipConfig config) {
 		this.node = node;
 		this.channel = channel;
-		this.memory = memory;
+		this.recordTable = recordTable;
 		this.service = service;
 		this.takeoverNanos = OwnershipEligibility.takeoverNanos(config);
 		this.hasQuorum = config.get(Settings.QUORUM) > 1;
@@ -154,7 +155,7 @@ final class Peers {
 
 	/** Remembers a record of this node, and returns the version that carries it. */
 	long write(JobRecord record) {
-		this.memory.merge(this.service, record);
+		this.recordTable.merge(this.service, record);
 		long asked = askAll();
 		this.written.put(record.id(), asked);
 		return asked;
@@ -182,7 +183,8 @@ final class Peers {
 			return;
 		}
 		peer.heardVersion = report.version();
-		peer.heard = (report.statement() != null && !peer.isBackup) ? report.statement() : peer.statement();
+		peer.heard = (report.ownershipState() != null && !peer.isBackup) ? report.ownershipState()
+				: peer.ownershipState();
 		if (report.confirmed() != peer.confirmedVersion && report.confirmed() <= this.version) {
 			peer.confirmedVersion = report.confirmed();
 			peer.unanswered = 0;
@@ -194,14 +196,15 @@ final class Peers {
 	 * @param takesPart whether this node needs confirmations itself
 	 * @param recent supplies the keys of others that this node has recently run
 	 */
-	void report(long nowNanos, Statement own, boolean takesPart, Supplier<Set<Key>> recent) {
+	void report(long nowNanos, OwnershipState own, boolean takesPart, Supplier<Set<Key>> recent) {
 		if (own.isEstablished()) {
 			updateRoster();
 		}
 		for (Peer peer : this.present.values()) {
-			Statement statement = (takesPart && !peer.isBackup) ? adapt(own, peer, recent) : Statement.NONE;
-			if (!statement.equals(peer.told) || (takesPart && peer.isRefreshDue(nowNanos))) {
-				peer.told = statement;
+			OwnershipState ownershipState = (takesPart && !peer.isBackup) ? adapt(own, peer, recent)
+					: OwnershipState.NONE;
+			if (!ownershipState.equals(peer.told) || (takesPart && peer.isRefreshDue(nowNanos))) {
+				peer.told = ownershipState;
 				tellEverything(peer);
 			}
 			boolean isDue = takesPart && peer.isReportDue(nowNanos);
@@ -217,13 +220,13 @@ final class Peers {
 		}
 	}
 
-	private Statement adapt(Statement own, Peer peer, Supplier<Set<Key>> recent) {
+	private OwnershipState adapt(OwnershipState own, Peer peer, Supplier<Set<Key>> recent) {
 		Set<Key> busy = own.busy();
-		if (peer.statement().isFirstUse()) {
+		if (peer.ownershipState().isFirstUse()) {
 			busy = new TreeSet<>(busy);
 			busy.addAll(recent.get());
 		}
-		boolean needsRoster = !peer.statement().scopes().isEmpty() && !peer.statement().isEstablished();
+		boolean needsRoster = !peer.ownershipState().scopes().isEmpty() && !peer.ownershipState().isEstablished();
 		return own.with(busy, (needsRoster && own.isEstablished()) ? this.roster : Set.of());
 	}
 
@@ -246,7 +249,7 @@ final class Peers {
 
 	private void send(long nowNanos, Peer peer, boolean wantsReply) {
 		boolean isFull = peer.confirmedVersion < peer.fullVersion;
-		List<JobRecord> records = this.memory.all(this.service)
+		List<JobRecord> records = this.recordTable.all(this.service)
 			.stream()
 			.filter((record) -> isFull || this.written.getOrDefault(record.id(), 0L) > peer.confirmedVersion)
 			.toList();
@@ -296,7 +299,7 @@ final class Peers {
 	@Nullable Member findBetterInformed() {
 		return this.present.values()
 			.stream()
-			.filter((peer) -> peer.statement()
+			.filter((peer) -> peer.ownershipState()
 				.roster()
 				.stream()
 				.anyMatch((id) -> !this.present.containsKey(id) && !id.equals(this.node.self().id())))
@@ -306,7 +309,7 @@ final class Peers {
 	}
 
 	boolean isAnyEstablished() {
-		return this.present.values().stream().anyMatch((peer) -> peer.statement().isEstablished());
+		return this.present.values().stream().anyMatch((peer) -> peer.ownershipState().isEstablished());
 	}
 
 	List<Member> silent() {
@@ -319,7 +322,7 @@ final class Peers {
 
 	List<Assignment.Rival> rivals() {
 		return all().filter(Peer::takesPart)
-			.map((peer) -> new Assignment.Rival(peer.member, peer.statement(), this.gone.contains(peer)))
+			.map((peer) -> new Assignment.Rival(peer.member, peer.ownershipState(), this.gone.contains(peer)))
 			.toList();
 	}
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The header that topics put before a payload.
  *
  * @param kind what the message is
- * @param startId the instance of the sender, whose numbers start over with each run
+ * @param startId the instance of the sender, whose numbers start over with each start
  * @param number the number of the message, of the first in a batch, or for a reminder
  * that of the next one
  * @param sentNanos when it was sent, by the sender's clock

@@ -14,15 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The messages and reports of one topic that wait for its listeners. Each member,
  * including this one, has a backlog of its own, and the backlogs are served round-robin,
- * one step of {@link Pace} at a time, so that every publisher sees progress for as long
- * as the listeners work. The lock of the {@link TopicChannel} guards it.
+ * one step of {@link FlowController} at a time, so that every publisher sees progress for
+ * as long as the listeners work. The lock of the {@link TopicReceiver} guards it.
  */
 final class FairQueue {
 
 	/** How far a publisher may be ahead of the listeners before its bursts wait. */
 	private static final int MAX_BACKLOG_BYTES = 2 << 20;
 
-	/** In the order of their turns. Null stands for the reports about no member. */
+	/**
+	 * The backlogs in the order of their turns. The key null stands for the reports about
+	 * no member.
+	 */
 	private final SequencedMap<@Nullable NodeId, Backlog> backlogs = new LinkedHashMap<>();
 
 	private final MessageBudget budget;
@@ -120,7 +123,7 @@ final class FairQueue {
 			this.turnBytes = 0;
 			this.backlogs.remove(backlog.member);
 		}
-		else if (this.turnBytes >= Pace.STEP_BYTES) {
+		else if (this.turnBytes >= FlowController.STEP_BYTES) {
 			this.turnBytes = 0;
 			this.backlogs.putLast(backlog.member, backlog);
 		}
@@ -149,7 +152,7 @@ final class FairQueue {
 
 		private final Deque<Object> events = new ArrayDeque<>();
 
-		/** Of the published messages, because direct ones have a limit of their own. */
+		/** The size of the published messages. Direct ones have a limit of their own. */
 		private long bytes;
 
 		private long limit;

@@ -19,14 +19,14 @@ final class Feed {
 
 	private static final long REPETITION_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-	final TopicChannel channel;
+	final TopicReceiver topicReceiver;
 
 	final History history;
 
 	private final int startId;
 
-	/** Null for a topic of the library. */
-	@Nullable Pace pace;
+	/** The flow control, or null for a topic of the library. */
+	@Nullable FlowController flowController;
 
 	/** The version of the publisher at the last message. */
 	long version;
@@ -48,8 +48,8 @@ final class Feed {
 
 	private long fetchedNanos;
 
-	Feed(TopicChannel channel, History history, int startId) {
-		this.channel = channel;
+	Feed(TopicReceiver topicReceiver, History history, int startId) {
+		this.topicReceiver = topicReceiver;
 		this.history = history;
 		this.startId = startId;
 	}
@@ -65,7 +65,7 @@ final class Feed {
 	}
 
 	void onChangeOf(Member member) {
-		if (this.audience == null || this.audience.contains(member) || this.channel.concerns(member)) {
+		if (this.audience == null || this.audience.contains(member) || this.topicReceiver.concerns(member)) {
 			this.isAudienceKnown = false;
 		}
 	}
@@ -86,7 +86,7 @@ final class Feed {
 				(nowNanos - this.publishedNanos) / REMINDERS_PER_AGE)) {
 			this.remindedNanos = nowNanos;
 			this.remindedVersion = this.version;
-			messenger.broadcast(this.channel.name(),
+			messenger.broadcast(this.topicReceiver.name(),
 					new Envelope(Envelope.Kind.REMINDER, this.startId, this.history.next(), nowNanos, new byte[0])
 						.encode());
 		}

@@ -46,10 +46,10 @@ record LeaveNotice(List<Entry> entries) {
 	}
 
 	/** A collision of hashes or a delay of the notice can only make the answer false. */
-	boolean rulesOutLoss(TopicChannel channel, Source leaver) {
+	boolean rulesOutLoss(TopicReceiver topicReceiver, Source leaver) {
 		return this.entries.stream()
-			.filter((entry) -> entry.topicHash == channel.name().hashCode())
-			.allMatch((entry) -> channel.hasAll(leaver, entry.next, entry.publishedNanos));
+			.filter((entry) -> entry.topicHash == topicReceiver.name().hashCode())
+			.allMatch((entry) -> topicReceiver.hasAll(leaver, entry.next, entry.publishedNanos));
 	}
 
 	/** The number after the last message of a topic, and when that was published. */

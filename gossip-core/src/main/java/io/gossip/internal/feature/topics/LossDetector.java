@@ -68,7 +68,7 @@ final class LossDetector {
 
 	private final Scheduler scheduler;
 
-	private final Collection<TopicChannel> channels;
+	private final Collection<TopicReceiver> topicReceivers;
 
 	private final Supplier<ClusterView> view;
 
@@ -103,10 +103,10 @@ final class LossDetector {
 
 	private boolean hasStartedAlone;
 
-	LossDetector(Scheduler scheduler, Collection<TopicChannel> channels, Supplier<ClusterView> view) {
+	LossDetector(Scheduler scheduler, Collection<TopicReceiver> topicReceivers, Supplier<ClusterView> view) {
 		this.hasStartedAlone = view.get().size() == 1;
 		this.scheduler = scheduler;
-		this.channels = channels;
+		this.topicReceivers = topicReceivers;
 		this.view = view;
 		this.joinedNanos = scheduler.nanoTime();
 		this.joined = scheduler.now();
@@ -139,7 +139,7 @@ final class LossDetector {
 	void onEvent(ClusterEvent event) {
 		switch (event) {
 			case MemberEvent.Left left -> {
-				if (this.scheduler.nanoTime() - this.joinedNanos < Farewell.QUIET_NANOS) {
+				if (this.scheduler.nanoTime() - this.joinedNanos < LeaveHandshake.QUIET_NANOS) {
 					onFinished(left.member());
 				}
 				this.scheduler.schedule(LEAVE_GRACE_NANOS, () -> onEnded(left.member()));
@@ -171,8 +171,9 @@ final class LossDetector {
 	 */
 	private void reportZone(Zone zone, long absentNanos) {
 		List<Member> members = membersOf(zone);
-		reportSoon((channel) -> (channel.isOfCache() || !channel.name().startsWith(NodeTopics.RESERVED))
-				&& members.stream().anyMatch(channel::concerns));
+		reportSoon(
+				(topicReceiver) -> (topicReceiver.isOfCache() || !topicReceiver.name().startsWith(NodeTopics.RESERVED))
+						&& members.stream().anyMatch(topicReceiver::concerns));
 		long nextNanos = Math.max(2 * absentNanos, FIRST_REPEAT_NANOS);
 		this.zoneReports.put(zone, this.scheduler.schedule(nextNanos - absentNanos, () -> reportZone(zone, nextNanos)));
 	}
@@ -193,9 +194,10 @@ final class LossDetector {
 	}
 
 	private void reportGone(Member member, @Nullable LeaveNotice notice) {
-		for (TopicChannel channel : this.channels) {
-			if (channel.concerns(member) && (notice == null || !notice.rulesOutLoss(channel, Source.of(member)))) {
-				channel.reportGone(member);
+		for (TopicReceiver topicReceiver : this.topicReceivers) {
+			if (topicReceiver.concerns(member)
+					&& (notice == null || !notice.rulesOutLoss(topicReceiver, Source.of(member)))) {
+				topicReceiver.reportGone(member);
 			}
 		}
 	}
@@ -229,7 +231,7 @@ final class LossDetector {
 		long nextNanos = Math.clamp(2 * absentNanos, FIRST_REPEAT_NANOS, LAST_REPEAT_NANOS);
 		this.scheduler.schedule(nextNanos - absentNanos, () -> {
 			if (this.failed.get(member.id()) == failure) {
-				reportSoon((channel) -> isSilent(member) && channel.concerns(member));
+				reportSoon((topicReceiver) -> isSilent(member) && topicReceiver.concerns(member));
 				repeatLater(failure, nextNanos);
 			}
 		});
@@ -244,7 +246,7 @@ final class LossDetector {
 		}
 		if (earlier != null) {
 			// A new process has its name, so this is the last report about the old one.
-			reportSoon((channel) -> wasSilent && channel.concerns(earlier.member()));
+			reportSoon((topicReceiver) -> wasSilent && topicReceiver.concerns(earlier.member()));
 			forget(earlier.member());
 		}
 		if (this.scheduler.nanoTime() - this.joinedNanos < JOIN_GRACE_NANOS) {
@@ -253,7 +255,7 @@ final class LossDetector {
 		else if (!isFinished(member) && hasStartedBefore(member, this.scheduler.now().minus(HIDDEN_AGE))) {
 			onHealed(List.of(member), false);
 			// A node that has started on one side knows no member of the other.
-			reportSoon((channel) -> this.hasStartedAlone && hasStartedBefore(member, this.joined));
+			reportSoon((topicReceiver) -> this.hasStartedAlone && hasStartedBefore(member, this.joined));
 		}
 	}
 
@@ -266,7 +268,7 @@ final class LossDetector {
 		for (Member earlier : List.copyOf(silentAt(member.address()))) {
 			if (startOf(member).filter((started) -> hasStartedBefore(earlier, started)).isPresent()) {
 				endSilence(earlier);
-				reportSoon((channel) -> channel.concerns(earlier));
+				reportSoon((topicReceiver) -> topicReceiver.concerns(earlier));
 			}
 		}
 	}
@@ -297,28 +299,29 @@ final class LossDetector {
 	 * other members too.
 	 */
 	private void onHealed(List<Member> returned, boolean includesEnded) {
-		reportSoon(
-				(channel) -> returned.stream().anyMatch(channel::concerns) || hasFailedMember(channel, includesEnded));
+		reportSoon((topicReceiver) -> returned.stream().anyMatch(topicReceiver::concerns)
+				|| hasFailedMember(topicReceiver, includesEnded));
 	}
 
-	private boolean hasFailedMember(TopicChannel channel, boolean includesEnded) {
-		List<Object> search = List.of(channel.name(), includesEnded);
+	private boolean hasFailedMember(TopicReceiver topicReceiver, boolean includesEnded) {
+		List<Object> search = List.of(topicReceiver.name(), includesEnded);
 		boolean isFound = !this.emptySearches.contains(search) && this.failed.values()
 			.stream()
-			.anyMatch((failure) -> (includesEnded || isSilent(failure.member())) && channel.concerns(failure.member()));
+			.anyMatch((failure) -> (includesEnded || isSilent(failure.member()))
+					&& topicReceiver.concerns(failure.member()));
 		if (!isFound) {
 			this.emptySearches.add(search);
 		}
 		return isFound;
 	}
 
-	private void reportSoon(Predicate<TopicChannel> isAffected) {
-		for (TopicChannel channel : this.channels) {
-			if (!this.due.contains(channel.name()) && isAffected.test(channel)) {
-				this.due.add(channel.name());
+	private void reportSoon(Predicate<TopicReceiver> isAffected) {
+		for (TopicReceiver topicReceiver : this.topicReceivers) {
+			if (!this.due.contains(topicReceiver.name()) && isAffected.test(topicReceiver)) {
+				this.due.add(topicReceiver.name());
 				this.scheduler.schedule(COALESCING_NANOS, () -> {
-					this.due.remove(channel.name());
-					channel.report(MessagesMissed.Cause.PARTITION, null);
+					this.due.remove(topicReceiver.name());
+					topicReceiver.report(MessagesMissed.Cause.PARTITION, null);
 				});
 			}
 		}
@@ -343,7 +346,7 @@ final class LossDetector {
 			this.failed.remove(member.id());
 			endSilence(failure.member());
 		}
-		this.channels.forEach((channel) -> channel.forget(member));
+		this.topicReceivers.forEach((topicReceiver) -> topicReceiver.forget(member));
 	}
 
 	/** Ends the repeated reports, because this node is no longer a member. */

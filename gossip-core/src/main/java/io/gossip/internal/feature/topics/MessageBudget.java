@@ -3,9 +3,9 @@ package io.gossip.internal.feature.topics;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory that the queues and inboxes of all topics of a node take together.
- * None of them may hold more than is still free, so stuck topics leave room for the
- * others. Any thread may call the methods.
+ * Limits the memory that the queues and reorder buffers of all topics of a node take
+ * together. None of them may hold more than is still free, so stuck topics leave room for
+ * the others. Any thread may call the methods.
  */
 final class MessageBudget {
 

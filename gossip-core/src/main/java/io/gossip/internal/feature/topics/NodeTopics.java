@@ -26,7 +26,7 @@ import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.events.Callbacks;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Connects the topics of one node to what its engine reports on the node thread. Any
  * thread may create a topic.
  */
-public final class NodeTopics implements RunListener {
+public final class NodeTopics implements NodeListener {
 
 	static final int MAX_TOPICS = 256;
 
@@ -66,13 +66,13 @@ public final class NodeTopics implements RunListener {
 
 	private final TopicHandle.Node handles;
 
-	private final Map<String, TopicChannel> channels = new ConcurrentSkipListMap<>();
+	private final Map<String, TopicReceiver> topicReceivers = new ConcurrentSkipListMap<>();
 
 	/** The topics that the application has created, each with the limit of its calls. */
 	private final Map<String, NodeCalls.Limit> created = new HashMap<>();
 
-	/** The outlets of the same topics. */
-	private final Map<String, Outlet> outlets = new ConcurrentSkipListMap<>();
+	/** The publish buffers of the same topics. */
+	private final Map<String, PublishBuffer> publishBuffers = new ConcurrentSkipListMap<>();
 
 	/** While messages are held, the time from which they concern the application. */
 	private volatile @Nullable Long heldSinceNanos;
@@ -81,7 +81,7 @@ public final class NodeTopics implements RunListener {
 
 	private final MessageBudget budget = new MessageBudget();
 
-	/** Null unless this node is a member. */
+	/** What exists only while this node is a member, or else null. */
 	private volatile @Nullable Membership membership;
 
 	public NodeTopics(Scheduler scheduler, NodeCalls calls, Callbacks callbacks, Messenger messenger,
@@ -114,8 +114,8 @@ public final class NodeTopics implements RunListener {
 
 	/** Returns how many messages and reports wait for the listeners of a topic. */
 	public int queued(String name) {
-		TopicChannel channel = this.channels.get(name);
-		return (channel != null) ? channel.queued() : 0;
+		TopicReceiver topicReceiver = this.topicReceivers.get(name);
+		return (topicReceiver != null) ? topicReceiver.queued() : 0;
 	}
 
 	/** Returns a handle on a topic of the library, which paces its own messages. */
@@ -134,53 +134,53 @@ public final class NodeTopics implements RunListener {
 			throw new IllegalArgumentException("The topic name '" + name + "' must have 1 to "
 					+ WireLimits.MAX_TOPIC_BYTES + " bytes of UTF-8, " + Names.RULE);
 		}
-		TopicChannel channel = channel(name, audience);
-		Outlet outlet = name.startsWith(RESERVED) ? null
-				: this.outlets.computeIfAbsent(name, (absent) -> new Outlet(this.scheduler, () -> publisherOf(name),
-						(own, batch) -> membership().publisher.publish(channel, own, batch).completeSoon(batch)));
-		return new TopicHandle<>(this.handles, channel, codec, limit, outlet);
+		TopicReceiver topicReceiver = topicReceiver(name, audience);
+		PublishBuffer publishBuffer = name.startsWith(RESERVED) ? null : this.publishBuffers.computeIfAbsent(name,
+				(absent) -> new PublishBuffer(this.scheduler, () -> publisherOf(name), (buffer,
+						batch) -> membership().publisher.publish(topicReceiver, buffer, batch).completeSoon(batch)));
+		return new TopicHandle<>(this.handles, topicReceiver, codec, limit, publishBuffer);
 	}
 
-	private TopicChannel channel(String name, Predicate<Member> audience) {
-		TopicChannel channel = this.channels.get(name);
-		if (channel == null) {
-			channel = new TopicChannel(name, this.scheduler, this.callbacks, this.messenger, this.budget,
+	private TopicReceiver topicReceiver(String name, Predicate<Member> audience) {
+		TopicReceiver topicReceiver = this.topicReceivers.get(name);
+		if (topicReceiver == null) {
+			topicReceiver = new TopicReceiver(name, this.scheduler, this.callbacks, this.messenger, this.budget,
 					this.config.get(AdvancedSettings.MAX_QUEUED_MESSAGES), audience);
-			this.channels.put(name, channel);
+			this.topicReceivers.put(name, topicReceiver);
 			Long sinceNanos = this.heldSinceNanos;
 			if (sinceNanos != null && !name.startsWith(RESERVED)) {
-				channel.setHeld(true);
+				topicReceiver.setHeld(true);
 				if (this.membership != null) {
-					channel.joined(sinceNanos);
+					topicReceiver.joined(sinceNanos);
 				}
 			}
 		}
-		return channel;
+		return topicReceiver;
 	}
 
 	/**
 	 * While messages are held, this includes topics that the application may yet create.
 	 */
-	private @Nullable TopicChannel find(String name) {
+	private @Nullable TopicReceiver find(String name) {
 		if (this.heldSinceNanos != null && !name.startsWith(RESERVED)) {
 			synchronized (this) {
-				if (this.heldSinceNanos != null && this.channels.size() < 3 * MAX_TOPICS) {
-					return channel(name, (member) -> true);
+				if (this.heldSinceNanos != null && this.topicReceivers.size() < 3 * MAX_TOPICS) {
+					return topicReceiver(name, (member) -> true);
 				}
 			}
 		}
-		return this.channels.get(name);
+		return this.topicReceivers.get(name);
 	}
 
 	/** Sets whether the messages of the application's topics wait for its listeners. */
 	public synchronized void setHeld(boolean isHeld) {
 		this.heldSinceNanos = isHeld ? this.scheduler.nanoTime() : null;
-		this.channels.forEach((name, channel) -> {
+		this.topicReceivers.forEach((name, topicReceiver) -> {
 			if (!name.startsWith(RESERVED)) {
-				channel.setHeld(isHeld);
+				topicReceiver.setHeld(isHeld);
 				if (!this.created.containsKey(name)) {
-					this.channels.remove(name);
-					this.scheduler.execute(channel::stopped);
+					this.topicReceivers.remove(name);
+					this.scheduler.execute(topicReceiver::stopped);
 				}
 			}
 		});
@@ -190,11 +190,11 @@ public final class NodeTopics implements RunListener {
 		long nowNanos = this.scheduler.nanoTime();
 		this.membership = new Membership(
 				new Publisher(this.scheduler, this.messenger, this.config.get(AdvancedSettings.MAX_CONNECTIONS)),
-				new LossDetector(this.scheduler, this.channels.values(), this.messenger::view));
+				new LossDetector(this.scheduler, this.topicReceivers.values(), this.messenger::view));
 		if (this.heldSinceNanos != null) {
 			this.heldSinceNanos = nowNanos;
 		}
-		this.channels.values().forEach((channel) -> channel.joined(nowNanos));
+		this.topicReceivers.values().forEach((topicReceiver) -> topicReceiver.joined(nowNanos));
 	}
 
 	private Publisher publisherOf(String topic) {
@@ -217,40 +217,41 @@ public final class NodeTopics implements RunListener {
 		}
 		Envelope envelope = Envelope.decode(message.payload());
 		Member origin = message.origin();
-		TopicChannel channel = find(message.topic());
+		TopicReceiver topicReceiver = find(message.topic());
 		if (envelope != null && envelope.kind() == Envelope.Kind.DIRECT) {
-			return onDirect(origin, channel, envelope);
+			return onDirect(origin, topicReceiver, envelope);
 		}
 		// Ignore a message that arrives before the join, or before the record of its
 		// sender's current start. The subscriber notices the gap later, and fetches it.
-		if (envelope != null && channel != null && current != null && envelope.startId() == origin.startId()
-				&& channel.concerns(origin)) {
-			Inbox inbox = channel.inboxOf(origin, envelope.sentNanos());
+		if (envelope != null && topicReceiver != null && current != null && envelope.startId() == origin.startId()
+				&& topicReceiver.concerns(origin)) {
+			ReorderBuffer reorderBuffer = topicReceiver.reorderBufferOf(origin, envelope.sentNanos());
 			if (envelope.kind() != Envelope.Kind.REMINDER) {
 				List<byte[]> payloads = envelope.messages();
 				if (payloads.size() > 1) {
 					this.messenger.countBatched(0, payloads.size() - 1);
 				}
-				inbox.onMessages(origin, envelope.number(), payloads, message.kind() == GossipMessage.Kind.DIRECT);
+				reorderBuffer.onMessages(origin, envelope.number(), payloads,
+						message.kind() == GossipMessage.Kind.DIRECT);
 			}
 			else {
-				inbox.onPublished(envelope.number(), false);
+				reorderBuffer.onPublished(envelope.number(), false);
 			}
 		}
 		return true;
 	}
 
-	private boolean onDirect(Member origin, @Nullable TopicChannel channel, Envelope envelope) {
+	private boolean onDirect(Member origin, @Nullable TopicReceiver topicReceiver, Envelope envelope) {
 		Runnable receipt = () -> reply(origin, new Control.Receipt(envelope.startId(), envelope.number(), true));
-		if (channel == null) {
+		if (topicReceiver == null) {
 			receipt.run();
 			return true;
 		}
-		Control.Skip skip = channel.checkOrder(origin, envelope);
+		Control.Skip skip = topicReceiver.checkOrder(origin, envelope);
 		if (skip != null) {
 			reply(origin, skip);
 		}
-		else if (!channel.deliverDirect(origin, envelope.payload(), receipt)) {
+		else if (!topicReceiver.deliverDirect(origin, envelope.payload(), receipt)) {
 			reply(origin, new Control.Receipt(envelope.startId(), envelope.number(), false));
 			return false;
 		}
@@ -271,9 +272,9 @@ public final class NodeTopics implements RunListener {
 			case Control.Positions positions -> membership().publisher.onPositions(origin, positions);
 			case Control.Fetch fetch -> membership().publisher.onFetch(origin, fetch);
 			case Control.Replay replay ->
-				onAnswer(origin, replay.topic(), replay.startId(), (inbox) -> inbox.onReplay(replay));
+				onAnswer(origin, replay.topic(), replay.startId(), (reorderBuffer) -> reorderBuffer.onReplay(replay));
 			case Control.Rewind(String topic, int startId, long next) ->
-				onAnswer(origin, topic, startId, (inbox) -> inbox.onRewind(next));
+				onAnswer(origin, topic, startId, (reorderBuffer) -> reorderBuffer.onRewind(next));
 		}
 	}
 
@@ -281,10 +282,10 @@ public final class NodeTopics implements RunListener {
 		return Objects.requireNonNull(this.membership);
 	}
 
-	private void onAnswer(Member origin, String topic, int startId, Consumer<Inbox> answer) {
-		TopicChannel channel = this.channels.get(topic);
-		if (channel != null) {
-			channel.onAnswer(origin, startId, answer);
+	private void onAnswer(Member origin, String topic, int startId, Consumer<ReorderBuffer> answer) {
+		TopicReceiver topicReceiver = this.topicReceivers.get(topic);
+		if (topicReceiver != null) {
+			topicReceiver.onAnswer(origin, startId, answer);
 		}
 	}
 
@@ -299,15 +300,15 @@ public final class NodeTopics implements RunListener {
 		boolean isComplete = true;
 		Map<String, Long> taken = new TreeMap<>(summary.nextNumbers());
 		for (Map.Entry<String, Long> entry : summary.nextNumbers().entrySet()) {
-			TopicChannel channel = find(entry.getKey());
-			if (channel != null && channel.concerns(origin)) {
-				Inbox inbox = channel.inboxOf(origin, summary.sentNanos());
-				inbox.onPublished(entry.getValue(), true);
+			TopicReceiver topicReceiver = find(entry.getKey());
+			if (topicReceiver != null && topicReceiver.concerns(origin)) {
+				ReorderBuffer reorderBuffer = topicReceiver.reorderBufferOf(origin, summary.sentNanos());
+				reorderBuffer.onPublished(entry.getValue(), true);
 				if (summary.isLast()) {
-					inbox.flush();
+					reorderBuffer.flush();
 				}
-				isComplete &= inbox.isComplete(entry.getValue());
-				taken.put(entry.getKey(), inbox.position());
+				isComplete &= reorderBuffer.isComplete(entry.getValue());
+				taken.put(entry.getKey(), reorderBuffer.position());
 			}
 		}
 		if (isComplete) {
@@ -333,10 +334,10 @@ public final class NodeTopics implements RunListener {
 		}
 		else if (event instanceof NodeEvent.PhaseChanged && current != null) {
 			this.membership = null;
-			this.outlets.values().forEach((outlet) -> outlet.setCredit(0));
+			this.publishBuffers.values().forEach((publishBuffer) -> publishBuffer.setCredit(0));
 			current.publisher.stop();
 			current.lossDetector.stop();
-			this.channels.values().forEach(TopicChannel::stopped);
+			this.topicReceivers.values().forEach(TopicReceiver::stopped);
 			this.sender.fail(null, "this node has stopped");
 		}
 		else if (event instanceof MemberEvent change && current != null) {
@@ -354,7 +355,8 @@ public final class NodeTopics implements RunListener {
 	@Override
 	public void onFinding(Finding finding) {
 		if (finding instanceof Finding.Stalled stall && stall.nanos() >= STALL_NANOS) {
-			this.channels.values().forEach((channel) -> channel.report(MessagesMissed.Cause.PARTITION, null));
+			this.topicReceivers.values()
+				.forEach((topicReceiver) -> topicReceiver.report(MessagesMissed.Cause.PARTITION, null));
 		}
 	}
 
@@ -364,8 +366,8 @@ public final class NodeTopics implements RunListener {
 	 */
 	public CompletableFuture<Void> finish() {
 		Membership current = this.membership;
-		this.outlets.values().forEach(Outlet::drain);
-		return (current != null) ? current.publisher.finish(this.channels.values())
+		this.publishBuffers.values().forEach(PublishBuffer::drain);
+		return (current != null) ? current.publisher.finish(this.topicReceivers.values())
 				: CompletableFuture.completedFuture(null);
 	}
 

@@ -19,8 +19,8 @@ import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the messages of all topics during one run of a node. Only the node thread
- * calls the methods.
+ * Publishes the messages of all topics of one running node. Only the node thread calls
+ * the methods.
  *
  * <p>
  * A small audience gets each message over TCP, and a {@link Control.Summary} until it
@@ -57,11 +57,11 @@ final class Publisher {
 
 	private final Histories histories;
 
-	private final List<Pace> paces = new ArrayList<>();
+	private final List<FlowController> flowControllers = new ArrayList<>();
 
-	private final Summaries summaries;
+	private final AckTracker acks;
 
-	private final Farewell farewell;
+	private final LeaveHandshake leaveHandshake;
 
 	private final CoalescingTask ticks;
 
@@ -76,76 +76,77 @@ final class Publisher {
 		this.nextDatagramsNanos = scheduler.nanoTime();
 		this.messenger = messenger;
 		this.startId = messenger.self().startId();
-		this.summaries = new Summaries(scheduler, messenger, this.feeds.values(), this::onSettled);
-		this.farewell = new Farewell(scheduler, messenger, this.feeds.values(), this.summaries);
+		this.acks = new AckTracker(scheduler, messenger, this.feeds.values(), this::onSettled);
+		this.leaveHandshake = new LeaveHandshake(scheduler, messenger, this.feeds.values(), this.acks);
 	}
 
 	private void onSettled() {
-		this.farewell.finishIfConfirmed();
+		this.leaveHandshake.finishIfConfirmed();
 	}
 
-	void publish(TopicChannel channel, byte[] payload) {
-		publish(feedOf(channel), List.of(payload));
+	void publish(TopicReceiver topicReceiver, byte[] payload) {
+		publish(feedOf(topicReceiver), List.of(payload));
 	}
 
 	/** Publishes messages of an application's topic, in one frame if they go over TCP. */
-	Pace publish(TopicChannel channel, Outlet outlet, Outlet.Batch batch) {
+	FlowController publish(TopicReceiver topicReceiver, PublishBuffer publishBuffer, PublishBuffer.Batch batch) {
 		List<byte[]> payloads = batch.payloads;
-		Feed feed = feedOf(channel);
-		Pace pace = paceOf(channel, outlet);
+		Feed feed = feedOf(topicReceiver);
+		FlowController flowController = flowControllerOf(topicReceiver, publishBuffer);
 		if (directAudience(feed) != null) {
 			publish(feed, payloads);
 		}
 		else {
-			outlet.setCredit(0);
+			publishBuffer.setCredit(0);
 			payloads.forEach((payload) -> publish(feed, List.of(payload)));
 		}
-		batch.toAll.forEach(channel::deliverOwn);
-		pace.onPublished(payloads, feed.history.next(), feed.version);
-		return pace;
+		batch.toAll.forEach(topicReceiver::deliverOwn);
+		flowController.onPublished(payloads, feed.history.next(), feed.version);
+		return flowController;
 	}
 
-	Pace paceOf(TopicChannel channel, Outlet outlet) {
-		Feed feed = feedOf(channel);
-		Pace pace = feed.pace;
-		if (pace == null) {
-			pace = new Pace(channel.name(), this.scheduler, outlet, new Subscribers(feed));
-			feed.pace = pace;
-			this.paces.add(pace);
+	FlowController flowControllerOf(TopicReceiver topicReceiver, PublishBuffer publishBuffer) {
+		Feed feed = feedOf(topicReceiver);
+		FlowController flowController = feed.flowController;
+		if (flowController == null) {
+			flowController = new FlowController(topicReceiver.name(), this.scheduler, publishBuffer,
+					new Subscribers(feed));
+			feed.flowController = flowController;
+			this.flowControllers.add(flowController);
 		}
-		return pace;
+		return flowController;
 	}
 
 	/** Returns whether the node has begun to leave, and publishes nothing more. */
 	boolean isFinished() {
-		return this.summaries.isLast();
+		return this.acks.isLast();
 	}
 
-	private Feed feedOf(TopicChannel channel) {
-		return this.feeds.computeIfAbsent(channel.name(),
-				(_) -> new Feed(channel, this.histories.create(), this.startId));
+	private Feed feedOf(TopicReceiver topicReceiver) {
+		return this.feeds.computeIfAbsent(topicReceiver.name(),
+				(_) -> new Feed(topicReceiver, this.histories.create(), this.startId));
 	}
 
 	private void publish(Feed feed, List<byte[]> payloads) {
 		long nowNanos = this.scheduler.nanoTime();
-		TopicChannel channel = feed.channel;
+		TopicReceiver topicReceiver = feed.topicReceiver;
 		byte[] message = (payloads.size() == 1)
 				? envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payloads.getFirst())
 				: Envelope.encodeBatch(this.startId, feed.history.next(), nowNanos, payloads);
 		payloads.forEach((payload) -> this.histories.add(feed.history, nowNanos, payload));
-		feed.onPublished(nowNanos, this.summaries.nextVersion());
+		feed.onPublished(nowNanos, this.acks.nextVersion());
 		List<Member> audience = directAudience(feed);
 		// If an audience has shrunk again, its summaries cover the gossiped messages too.
 		feed.isGossiped = audience == null;
 		if (audience != null) {
-			audience.forEach((member) -> this.summaries.expectFrom(member, feed.version - 1));
-			sendDirectly(nowNanos, audience, channel.name(), message);
+			audience.forEach((member) -> this.acks.expectFrom(member, feed.version - 1));
+			sendDirectly(nowNanos, audience, topicReceiver.name(), message);
 			if (payloads.size() > 1) {
 				this.messenger.countBatched((payloads.size() - 1) * audience.size(), 0);
 			}
 		}
-		else if (Feed.fitsBroadcast(channel.name(), message)) {
-			this.messenger.broadcast(channel.name(), message);
+		else if (Feed.fitsBroadcast(topicReceiver.name(), message)) {
+			this.messenger.broadcast(topicReceiver.name(), message);
 		}
 		else {
 			feed.remindIfDue(nowNanos, this.messenger);
@@ -172,26 +173,26 @@ final class Publisher {
 	}
 
 	private void followDatagrams(List<Member> receivers) {
-		if (!this.summaries.isLast()) {
-			receivers.forEach(this.summaries::send);
+		if (!this.acks.isLast()) {
+			receivers.forEach(this.acks::send);
 		}
 	}
 
 	private @Nullable List<Member> directAudience(Feed feed) {
 		if (!feed.isAudienceKnown) {
 			feed.isAudienceKnown = true;
-			feed.audience = findDirectAudience(feed.channel);
+			feed.audience = findDirectAudience(feed.topicReceiver);
 		}
 		return feed.audience;
 	}
 
 	/** Returns the members that a topic concerns, or null if they are too many. */
-	private @Nullable List<Member> findDirectAudience(TopicChannel channel) {
+	private @Nullable List<Member> findDirectAudience(TopicReceiver topicReceiver) {
 		Member self = this.messenger.self();
-		int max = maxDirect(channel);
+		int max = maxDirect(topicReceiver);
 		List<Member> audience = new ArrayList<>();
 		this.messenger.view().forEachMember((id) -> audience.size() <= max, (member) -> {
-			if (!member.equals(self) && channel.concerns(member)) {
+			if (!member.equals(self) && topicReceiver.concerns(member)) {
 				audience.add(member);
 			}
 		});
@@ -199,8 +200,8 @@ final class Publisher {
 		return (audience.size() <= max) ? audience : null;
 	}
 
-	private int maxDirect(TopicChannel channel) {
-		return channel.isOfCache() ? this.maxCacheDirect : MAX_DIRECT;
+	private int maxDirect(TopicReceiver topicReceiver) {
+		return topicReceiver.isOfCache() ? this.maxCacheDirect : MAX_DIRECT;
 	}
 
 	private byte[] envelope(Envelope.Kind kind, long number, byte[] payload) {
@@ -213,15 +214,15 @@ final class Publisher {
 		this.feeds.values().forEach((feed) -> feed.onChangeOf(member));
 		switch (event) {
 			case MemberEvent.Removed _ -> {
-				this.summaries.forget(member);
-				this.paces.forEach(Pace::review);
+				this.acks.forget(member);
+				this.flowControllers.forEach(FlowController::review);
 			}
-			case MemberEvent.Joined _ when this.summaries.isLast() -> this.farewell.onJoined(member);
+			case MemberEvent.Joined _ when this.acks.isLast() -> this.leaveHandshake.onJoined(member);
 			case MemberEvent.Joined _,
 					MemberEvent.Updated _ ->
 				this.feeds.values()
 					.stream()
-					.filter((feed) -> !feed.isGossiped && feed.channel.concerns(member))
+					.filter((feed) -> !feed.isGossiped && feed.topicReceiver.concerns(member))
 					.forEach((feed) -> catchUp(member, feed));
 			case MemberEvent.Suspected _, MemberEvent.Recovered _ -> {
 			}
@@ -230,21 +231,21 @@ final class Publisher {
 
 	private void catchUp(Member member, Feed feed) {
 		// When a partition heals, more members may return than there are connections.
-		feed.isGossiped = this.summaries.unconfirmed() >= maxDirect(feed.channel) && directAudience(feed) == null;
+		feed.isGossiped = this.acks.unconfirmed() >= maxDirect(feed.topicReceiver) && directAudience(feed) == null;
 		if (!feed.isGossiped) {
-			this.summaries.expectFrom(member, 0);
+			this.acks.expectFrom(member, 0);
 		}
 		this.ticks.request();
 	}
 
 	void onConfirmation(Member sender, Control.Confirmation confirmation) {
-		this.summaries.onConfirmation(sender, confirmation);
-		this.paces.forEach(Pace::review);
+		this.acks.onConfirmation(sender, confirmation);
+		this.flowControllers.forEach(FlowController::review);
 	}
 
 	void onPositions(Member sender, Control.Positions positions) {
-		this.summaries.onPositions(sender, positions);
-		this.paces.forEach(Pace::review);
+		this.acks.onPositions(sender, positions);
+		this.flowControllers.forEach(FlowController::review);
 	}
 
 	void onFetch(Member sender, Control.Fetch fetch) {
@@ -267,43 +268,46 @@ final class Publisher {
 			var _ = this.messenger.send(sender, fetch.topic(),
 					envelope(Envelope.Kind.PUBLISHED, entry.number(), entry.payload()));
 		}
-		if (this.summaries.isLast()) {
+		if (this.acks.isLast()) {
 			// The last summary counts only once nothing is missing, and this node may be
 			// gone before it would repeat it.
-			this.summaries.send(sender);
+			this.acks.send(sender);
 		}
 	}
 
 	/**
 	 * Ends publishing, because this node is about to leave.
-	 * @param channels all topics of this node, whose audiences are told in a large
+	 * @param topicReceivers all topics of this node, whose audiences are told in a large
 	 * cluster
 	 * @return completes when the members have confirmed the last message
 	 */
-	CompletableFuture<Void> finish(Collection<TopicChannel> channels) {
-		if (!this.summaries.isLast()) {
-			this.farewell.begin(MAX_DIRECT,
-					channels.stream().map(this::findDirectAudience).filter(Objects::nonNull).flatMap(List::stream));
-			this.paces.forEach(Pace::close);
+	CompletableFuture<Void> finish(Collection<TopicReceiver> topicReceivers) {
+		if (!this.acks.isLast()) {
+			this.leaveHandshake.begin(MAX_DIRECT,
+					topicReceivers.stream()
+						.map(this::findDirectAudience)
+						.filter(Objects::nonNull)
+						.flatMap(List::stream));
+			this.flowControllers.forEach(FlowController::close);
 		}
-		return this.farewell.finished;
+		return this.leaveHandshake.finished;
 	}
 
 	void stop() {
-		this.summaries.end();
-		this.paces.forEach(Pace::close);
-		this.farewell.finished.complete(null);
+		this.acks.end();
+		this.flowControllers.forEach(FlowController::close);
+		this.leaveHandshake.finished.complete(null);
 	}
 
 	private void tick() {
-		if (this.summaries.isLast()) {
+		if (this.acks.isLast()) {
 			return;
 		}
 		long nowNanos = this.scheduler.nanoTime();
-		this.summaries.sendAll();
-		this.paces.forEach(Pace::limitCredit);
-		long overdueVersion = this.summaries.overdueVersion();
-		boolean isNeeded = this.summaries.unconfirmed() > 0;
+		this.acks.sendAll();
+		this.flowControllers.forEach(FlowController::limitCredit);
+		long overdueVersion = this.acks.overdueVersion();
+		boolean isNeeded = this.acks.unconfirmed() > 0;
 		for (Feed feed : this.feeds.values()) {
 			isNeeded |= feed.isGossiped;
 			if (feed.isGossiped || feed.version > overdueVersion) {
@@ -315,7 +319,7 @@ final class Publisher {
 		}
 	}
 
-	private final class Subscribers implements Pace.Subscribers {
+	private final class Subscribers implements FlowController.Subscribers {
 
 		private final Feed feed;
 
@@ -324,11 +328,11 @@ final class Publisher {
 		}
 
 		@Override
-		public List<Member> lacking(Pace.Step step, long laterBytes) {
+		public List<Member> lacking(FlowController.Step step, long laterBytes) {
 			Stream<Member> others = Objects.requireNonNullElse(directAudience(this.feed), List.<Member>of())
 				.stream()
-				.filter((member) -> Publisher.this.summaries.lacks(member, this.feed.channel.name(), step));
-			return (this.feed.channel.isBehindItself(laterBytes)
+				.filter((member) -> Publisher.this.acks.lacks(member, this.feed.topicReceiver.name(), step));
+			return (this.feed.topicReceiver.isBehindItself(laterBytes)
 					? Stream.concat(others, Stream.of(Publisher.this.messenger.self())) : others)
 				.toList();
 		}
@@ -336,7 +340,7 @@ final class Publisher {
 		@Override
 		public void ask(Member subscriber) {
 			if (!subscriber.equals(Publisher.this.messenger.self())) {
-				Publisher.this.summaries.send(subscriber);
+				Publisher.this.acks.send(subscriber);
 			}
 		}
 
@@ -348,9 +352,13 @@ final class Publisher {
 				return 0;
 			}
 			long nowNanos = Publisher.this.scheduler.nanoTime();
-			long bursts = Publisher.this.paces.stream().filter((pace) -> pace.isInBurst(nowNanos)).count();
-			int connectionBytes = Math.min(Pace.MAX_WINDOW_BYTES, MAX_IN_FLIGHT_BYTES / Math.max(1, audience.size()));
-			return Math.clamp(connectionBytes / Math.max(1, bursts), Pace.MIN_WINDOW_BYTES, Pace.MAX_WINDOW_BYTES);
+			long bursts = Publisher.this.flowControllers.stream()
+				.filter((flowController) -> flowController.isInBurst(nowNanos))
+				.count();
+			int connectionBytes = Math.min(FlowController.MAX_WINDOW_BYTES,
+					MAX_IN_FLIGHT_BYTES / Math.max(1, audience.size()));
+			return Math.clamp(connectionBytes / Math.max(1, bursts), FlowController.MIN_WINDOW_BYTES,
+					FlowController.MAX_WINDOW_BYTES);
 		}
 
 	}

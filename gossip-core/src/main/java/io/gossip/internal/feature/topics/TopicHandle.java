@@ -30,7 +30,7 @@ final class TopicHandle<T> implements Topic<T> {
 
 	private final Node node;
 
-	private final TopicChannel channel;
+	private final TopicReceiver topicReceiver;
 
 	private final Codec<T> codec;
 
@@ -38,21 +38,22 @@ final class TopicHandle<T> implements Topic<T> {
 
 	private final NodeCalls.Limit limit;
 
-	/** Null for a topic of the library. */
-	private final @Nullable Outlet outlet;
+	/** The topic's buffer, or null for a topic of the library. */
+	private final @Nullable PublishBuffer publishBuffer;
 
-	TopicHandle(Node node, TopicChannel channel, Codec<T> codec, NodeCalls.Limit limit, @Nullable Outlet outlet) {
+	TopicHandle(Node node, TopicReceiver topicReceiver, Codec<T> codec, NodeCalls.Limit limit,
+			@Nullable PublishBuffer publishBuffer) {
 		this.node = node;
-		this.outlet = outlet;
-		this.channel = channel;
+		this.publishBuffer = publishBuffer;
+		this.topicReceiver = topicReceiver;
 		this.codec = codec;
-		this.nameBytes = channel.name().getBytes(StandardCharsets.UTF_8).length;
+		this.nameBytes = topicReceiver.name().getBytes(StandardCharsets.UTF_8).length;
 		this.limit = limit;
 	}
 
 	@Override
 	public String name() {
-		return this.channel.name();
+		return this.topicReceiver.name();
 	}
 
 	@Override
@@ -70,24 +71,26 @@ final class TopicHandle<T> implements Topic<T> {
 	}
 
 	private void publish(byte[] bytes, boolean isToAll) {
-		Outlet own = this.outlet;
-		if (own == null) {
+		PublishBuffer buffer = this.publishBuffer;
+		if (buffer == null) {
 			this.node.calls.call(publication(bytes, isToAll));
 			return;
 		}
-		BurstDetector burst = findBurst(own, bytes);
-		if (own.offer(bytes, isToAll)) {
+		BurstDetector burst = findBurst(buffer, bytes);
+		if (buffer.offer(bytes, isToAll)) {
 			return;
 		}
-		Runnable publication = () -> publisher().publish(this.channel, own, Outlet.Batch.of(bytes, isToAll));
+		Runnable publication = () -> publisher().publish(this.topicReceiver, buffer,
+				PublishBuffer.Batch.of(bytes, isToAll));
 		try {
 			// Each call that is ahead of this one may wait for a second.
 			this.node.calls.<Void>call(
-					(result) -> publisher().paceOf(this.channel, own).submit(publication, result, burst != null),
-					NodeCalls.TIMEOUT.plusSeconds(own.callers.getAndIncrement()));
+					(result) -> publisher().flowControllerOf(this.topicReceiver, buffer)
+						.submit(publication, result, burst != null),
+					NodeCalls.TIMEOUT.plusSeconds(buffer.callers.getAndIncrement()));
 		}
 		finally {
-			own.callers.decrementAndGet();
+			buffer.callers.decrementAndGet();
 		}
 		this.node.loops.onWaited();
 		if (burst != null) {
@@ -99,29 +102,29 @@ final class TopicHandle<T> implements Topic<T> {
 	 * Counts a message, and returns the detector that has found it to be part of a burst.
 	 * A loop does not count for its topic, so that it makes no request beside it wait.
 	 */
-	private @Nullable BurstDetector findBurst(Outlet own, byte[] bytes) {
+	private @Nullable BurstDetector findBurst(PublishBuffer buffer, byte[] bytes) {
 		if (this.node.loops.count(bytes.length)) {
 			return this.node.loops;
 		}
-		return own.bursts.count(bytes.length) ? own.bursts : null;
+		return buffer.bursts.count(bytes.length) ? buffer.bursts : null;
 	}
 
 	@Override
 	public CompletionStage<Void> publishAsync(T payload) {
 		byte[] bytes = encode(payload);
-		Outlet own = this.outlet;
-		if (own == null) {
+		PublishBuffer buffer = this.publishBuffer;
+		if (buffer == null) {
 			return callAsync(publication(bytes, /* isToAll= */ false), bytes);
 		}
-		boolean isBurst = findBurst(own, bytes) != null;
-		return this.node.calls.enqueue((result, release) -> own.add(bytes, result, isBurst ? release : null),
+		boolean isBurst = findBurst(buffer, bytes) != null;
+		return this.node.calls.enqueue((result, release) -> buffer.add(bytes, result, isBurst ? release : null),
 				this.limit, CALL_BYTES + bytes.length);
 	}
 
 	private CompletionStage<Void> callAsync(NodeCalls.Call<Void> call, byte[] bytes) {
 		CompletionStage<Void> stage = this.node.calls.callAsync(call, this.limit, CALL_BYTES + bytes.length);
-		if (this.outlet != null) {
-			this.outlet.endBatch();
+		if (this.publishBuffer != null) {
+			this.publishBuffer.endBatch();
 		}
 		return stage;
 	}
@@ -132,9 +135,9 @@ final class TopicHandle<T> implements Topic<T> {
 
 	private NodeCalls.Call<Void> publication(byte[] bytes, boolean isToAll) {
 		return NodeCalls.Call.of(() -> {
-			publisher().publish(this.channel, bytes);
+			publisher().publish(this.topicReceiver, bytes);
 			if (isToAll) {
-				this.channel.deliverOwn(bytes);
+				this.topicReceiver.deliverOwn(bytes);
 			}
 		});
 	}
@@ -176,13 +179,13 @@ final class TopicHandle<T> implements Topic<T> {
 	@Override
 	public Subscription subscribe(Consumer<? super TopicMessage<T>> listener) {
 		Objects.requireNonNull(listener, "listener");
-		return this.channel.subscribeToMessages((message, bytes) -> {
+		return this.topicReceiver.subscribeToMessages((message, bytes) -> {
 			T payload;
 			try {
 				payload = Objects.requireNonNull(this.codec.decode(bytes), "the codec returned null");
 			}
 			catch (Throwable ex) {
-				this.channel.onUndecodable(message, ex);
+				this.topicReceiver.onUndecodable(message, ex);
 				return;
 			}
 			listener.accept(
@@ -193,7 +196,7 @@ final class TopicHandle<T> implements Topic<T> {
 	@Override
 	public Subscription onMissed(Consumer<? super MessagesMissed> listener) {
 		Objects.requireNonNull(listener, "listener");
-		return this.channel.subscribe((event) -> {
+		return this.topicReceiver.subscribe((event) -> {
 			if (event instanceof MessagesMissed missed) {
 				listener.accept(missed);
 			}

@@ -47,7 +47,7 @@ final class HomeFiles {
 	 */
 	private final List<ValueFile> predecessors = new ArrayList<>();
 
-	/** The file whose name has no key, which belongs to the first run that finds it. */
+	/** The file whose name has no key, which belongs to the first start that finds it. */
 	private final ValueFile unclaimed;
 
 	HomeFiles(Path home, String environment, GossipConfig config, Warnings warnings) {
@@ -88,8 +88,9 @@ final class HomeFiles {
 		else {
 			warnOfNewerFiles();
 		}
-		return Takeover.of(Takeover.of(this.own, this.predecessors, Takeover.Rule.KEEP, this.warnings),
-				List.of(this.unclaimed), Takeover.Rule.ADOPT, this.warnings);
+		return MigratingValueStore.of(
+				MigratingValueStore.of(this.own, this.predecessors, MigratingValueStore.Rule.KEEP, this.warnings),
+				List.of(this.unclaimed), MigratingValueStore.Rule.ADOPT, this.warnings);
 	}
 
 	private void mentionOtherKeys() {

@@ -27,7 +27,7 @@ import io.gossip.NodePhase;
 import io.gossip.Subscription;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.Listeners;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.CoalescingTask;
@@ -41,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The cluster values for the application: a copy of the engine's for all threads. */
-public final class NodeValues implements ClusterValues, RunListener {
+public final class NodeValues implements ClusterValues, NodeListener {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
@@ -61,7 +61,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 	/** The pauses of jobs, by what follows {@link Values#PAUSE_PREFIX} in their keys. */
 	private final Map<String, ClusterValue> pauses = new ConcurrentHashMap<>();
 
-	/** The values of the previous run, until the node has joined again. */
+	/** The values of the previous running node, until the node has joined again. */
 	private final SortedMap<String, ClusterValue> before = new TreeMap<>();
 
 	private final ValueQueue listeners;
@@ -90,7 +90,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 				() -> this.derivations.deliver("a change of the cluster values"));
 	}
 
-	/** Replaces the values by those of a new engine that does not continue a run. */
+	/** Replaces the values by those of a new engine that takes over none. */
 	public void started(Map<String, ClusterValue> initial) {
 		this.before.putAll(this.values);
 		this.values.clear();
@@ -124,7 +124,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 		changed();
 		if (old != null && old.value().equals(change.newValue())) {
 			// The same text was written again, or the engine has restored what the
-			// previous run knew.
+			// previous running node knew.
 			return;
 		}
 		this.listeners.publish(change);

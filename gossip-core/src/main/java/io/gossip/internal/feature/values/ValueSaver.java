@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one {@link ValueExchange} at a time in the background, until a store has all
- * values of a run. Only the node thread calls the methods, unless noted.
+ * values of a running node. Only the node thread calls the methods, unless noted.
  */
 final class ValueSaver {
 
@@ -246,7 +246,7 @@ final class ValueSaver {
 		return this.exchange.store.toString();
 	}
 
-	/** What a saver needs from its run. */
+	/** What a saver needs from its running node. */
 	interface Owner {
 
 		Values values();

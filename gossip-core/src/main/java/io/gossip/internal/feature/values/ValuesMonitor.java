@@ -3,7 +3,7 @@ package io.gossip.internal.feature.values;
 import java.util.function.IntSupplier;
 
 import io.gossip.ClusterValueChanged;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 
@@ -13,7 +13,7 @@ import io.gossip.internal.support.Warnings;
  * @param warnings the node's warnings
  * @param percentFull how much of their room the values take
  */
-public record ValuesMonitor(Warnings warnings, IntSupplier percentFull) implements RunListener {
+public record ValuesMonitor(Warnings warnings, IntSupplier percentFull) implements NodeListener {
 
 	private static final int MIN_PERCENT = 80;
 

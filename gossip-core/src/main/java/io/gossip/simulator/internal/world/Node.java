@@ -23,7 +23,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counters;
-import io.gossip.internal.feature.values.ValueSites;
+import io.gossip.internal.feature.values.ValueStoreLocations;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -257,7 +257,7 @@ public final class Node implements ObservedNode {
 		SeedProvider seeds = () -> this.world.seeds().stream().map(Address::toString).toList();
 		boolean isOnlySeed = this.index == 0 && this.world.settings().seeds() == 1;
 		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config,
-				isOnlySeed ? null : seeds, ValueSites.NONE, (setup) -> engineFor(setup, this.id, this.name));
+				isOnlySeed ? null : seeds, ValueStoreLocations.NONE, (setup) -> engineFor(setup, this.id, this.name));
 		this.runtime = created;
 		startRuntime();
 		return created.gossipNode();
@@ -270,20 +270,20 @@ public final class Node implements ObservedNode {
 	 * @return the new node, which is not started
 	 */
 	public GossipNode install(GossipConfig ownConfig, @Nullable SeedProvider seeds) {
-		return install(ownConfig, seeds, ValueSites.NONE);
+		return install(ownConfig, seeds, ValueStoreLocations.NONE);
 	}
 
 	/**
 	 * Like {@link #install(GossipConfig, SeedProvider)}, for a node that saves its
 	 * values.
 	 */
-	public GossipNode install(GossipConfig ownConfig, @Nullable SeedProvider seeds, ValueSites sites) {
+	public GossipNode install(GossipConfig ownConfig, @Nullable SeedProvider seeds, ValueStoreLocations locations) {
 		if (this.engine != null) {
 			throw new IllegalStateException(this.name + " runs already");
 		}
 		this.config = ownConfig;
 		this.counters = this.world.statistics().newCounters();
-		this.runtime = new SimulatedRuntime(this.world, this, this.effects, ownConfig, seeds, sites,
+		this.runtime = new SimulatedRuntime(this.world, this, this.effects, ownConfig, seeds, locations,
 				(setup) -> engineFor(setup, setup.id(), setup.name()));
 		return this.runtime.gossipNode();
 	}

@@ -19,7 +19,7 @@ import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
 import io.gossip.internal.counters.TrafficClass;
-import io.gossip.internal.feature.values.ValueSites;
+import io.gossip.internal.feature.values.ValueStoreLocations;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.Inbound;
@@ -63,15 +63,15 @@ final class SimulatedRuntime implements Scheduler, Transport {
 	private long tasksRun;
 
 	SimulatedRuntime(World world, Node node, NodeEffects effects, GossipConfig config, @Nullable SeedProvider seeds,
-			ValueSites sites, Function<EngineSetup, GossipEngine> engines) {
+			ValueStoreLocations locations, Function<EngineSetup, GossipEngine> engines) {
 		this.world = world;
 		this.node = node;
 		this.effects = effects;
 		this.random = world.randomStream(-1L - node.index());
 		this.runtime = new NodeRuntime(
-				sites.equals(ValueSites.NONE)
+				locations.equals(ValueStoreLocations.NONE)
 						? config.toBuilder().set(Settings.VALUES_STORE, ValueStorage.MEMORY).build() : config,
-				seeds, sites, this, this, engines, node.counters());
+				seeds, locations, this, this, engines, node.counters());
 		this.gossipNode = GossipNode.of(this.runtime);
 	}
 

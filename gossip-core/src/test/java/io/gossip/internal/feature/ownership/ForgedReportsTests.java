@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.counters.Counter;
-import io.gossip.internal.feature.jobs.JobMemory;
 import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -58,7 +58,7 @@ class ForgedReportsTests {
 	}
 
 	private static OwnershipReport busyWith(Key key) {
-		return new OwnershipReport("", 1, 0, 0, false, Statement.NONE.with(Set.of(key), Set.of()), List.of());
+		return new OwnershipReport("", 1, 0, 0, false, OwnershipState.NONE.with(Set.of(key), Set.of()), List.of());
 	}
 
 	static Stream<OwnershipReport> invalidReports() {
@@ -110,7 +110,7 @@ class ForgedReportsTests {
 	@Test
 	void aRunThatClaimsToEndInTheFarFutureDoesNotSuspendAFixedDelay() {
 		Scheduler scheduler = new VirtualTime().newScheduler();
-		JobMemory memory = new JobMemory("orders", (job) -> true, scheduler,
+		JobRecordTable memory = new JobRecordTable("orders", (job) -> true, scheduler,
 				new Warnings(scheduler::nanoTime, () -> "a"), (entries) -> new CompletableFuture<>());
 		memory.merge("orders", new JobRecord("job", JobRecord.Stage.SUCCEEDED, scheduler.now(), 1, 1, 0, "b",
 				scheduler.now(), Duration.ofDays(20), null));
@@ -151,7 +151,8 @@ class ForgedReportsTests {
 		schedule("job");
 		Node owner = owner();
 		Node other = this.world.node(1 - owner.index());
-		OwnershipReport resignation = new OwnershipReport("orders", version, 0, 0, false, Statement.NONE, List.of());
+		OwnershipReport resignation = new OwnershipReport("orders", version, 0, 0, false, OwnershipState.NONE,
+				List.of());
 		forge(this.backup, owner, other, resignation);
 		forge(this.backup, other, owner, resignation);
 		owner.pause(Duration.ofMillis(100));
@@ -175,7 +176,7 @@ class ForgedReportsTests {
 		for (long version = 1; !other.cluster().ownership().owns("key"); version++) {
 			assertThat(version).as("a forgery arrives").isLessThan(2000);
 			forge(this.backup, owner, other,
-					new OwnershipReport("orders", version, 0, 0, false, Statement.NONE, List.of()));
+					new OwnershipReport("orders", version, 0, 0, false, OwnershipState.NONE, List.of()));
 			this.world.run(Duration.ofMillis(20));
 		}
 		this.world.run(Duration.ofSeconds(62));

@@ -29,7 +29,7 @@ public final class FuzzedReports {
 
 	/** Returns the body of the direct message that carries a report in one part. */
 	public static byte[] message(Member sender, Member receiver, byte[] report) {
-		return MessageBody.encodeReserved(OwnershipRun.TOPIC, DataStreams.toBytes((out) -> {
+		return MessageBody.encodeReserved(OwnershipCoordinator.TOPIC, DataStreams.toBytes((out) -> {
 			for (Member member : List.of(sender, receiver)) {
 				out.writeLong(member.id().value());
 				out.writeInt(member.startId());

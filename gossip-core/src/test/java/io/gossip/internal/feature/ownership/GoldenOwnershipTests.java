@@ -63,7 +63,7 @@ class GoldenOwnershipTests {
 	void aReportKeepsItsBytes() throws IOException {
 		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
 		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
-				new Statement(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
+				new OwnershipState(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
 						Set.of(Key.ofJob("report")), Set.of(Key.of("shard-1")), Set.of(new NodeId(77)), Map.of()),
 				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 3, 2, 1, "a", time.plusSeconds(6),
 						Duration.ofMillis(1500), time.plusSeconds(60))));
@@ -77,9 +77,9 @@ class GoldenOwnershipTests {
 		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
 		JobRecord record = new JobRecord("report", JobRecord.Stage.FAILED, time, 0, 0, 1, "a", time, Duration.ZERO,
 				null);
-		OwnershipReport plain = new OwnershipReport("orders", 9, 5, 3, true, Statement.NONE, List.of(record));
+		OwnershipReport plain = new OwnershipReport("orders", 9, 5, 3, true, OwnershipState.NONE, List.of(record));
 		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
-				Statement.NONE.withTerms(Map.of("report", new JobTerms("fixed rate 1h", time))),
+				OwnershipState.NONE.withTerms(Map.of("report", new JobTerms("fixed rate 1h", time))),
 				List.of(record.with(new JobRecord.Details(time.minusSeconds(60), "timeout of 1s", true))));
 		assertThat(report.encode()).startsWith(plain.encode());
 		assertThat(OwnershipReport.decode(report.encode())).isEqualTo(report);

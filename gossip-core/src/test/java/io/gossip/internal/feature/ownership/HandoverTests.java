@@ -371,7 +371,7 @@ class HandoverTests {
 		OwnershipContext context = OwnershipContext.of(config, scheduler, new Callbacks(scheduler, warnings), warnings,
 				new Counters(), node::view, () -> false, new NodeCalls(scheduler, Assertions::fail), requests,
 				new JobPauses.Store(Map.of(), (id, value, user) -> Assertions.fail()));
-		OwnershipRun run = new OwnershipRun(context, node, isFindable);
+		OwnershipCoordinator run = new OwnershipCoordinator(context, node, isFindable);
 		run.start(List.of(), List.of());
 		run.beforePhase(NodePhase.JOINED);
 		run.onView(ClusterView.of(), node.view());
@@ -416,7 +416,7 @@ class HandoverTests {
 		}
 
 		@Override
-		public boolean keepsRuns() {
+		public boolean keepsJobRuns() {
 			return false;
 		}
 
@@ -431,7 +431,7 @@ class HandoverTests {
 		}
 
 		@Override
-		public CompletableFuture<Void> saveRun(String id, String text) {
+		public CompletableFuture<Void> saveJobRun(String id, String text) {
 			return Assertions.fail();
 		}
 

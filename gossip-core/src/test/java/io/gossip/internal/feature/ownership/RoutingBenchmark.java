@@ -56,16 +56,16 @@ class RoutingBenchmark {
 	private static Ownership ownership(Member self, List<Member> rivals, List<Member> members) {
 		Scheduler scheduler = new VirtualTime().newScheduler();
 		Set<Key> scopes = Set.of(Key.UNDECLARED);
-		Statement statement = new Statement(true, true, false, scopes, Set.of(), Set.of(), Set.of(), Map.of());
-		RunningWork work = new RunningWork(scheduler);
-		work.assign(
+		OwnershipState state = new OwnershipState(true, true, false, scopes, Set.of(), Set.of(), Set.of(), Map.of());
+		WorkPermits permits = new WorkPermits(scheduler);
+		permits.assign(
 				new Assignment(self, OwnershipEligibility.State.ELIGIBLE, 1, scopes, Set.of(), scopes,
-						rivals.stream().map((rival) -> new Assignment.Rival(rival, statement, false)).toList()),
+						rivals.stream().map((rival) -> new Assignment.Rival(rival, state, false)).toList()),
 				scheduler.nanoTime());
 		ClusterView view = ClusterView.of(members.stream()
 			.map((member) -> new MemberStatus(member, MemberState.ALIVE, 1))
 			.toArray(MemberStatus[]::new));
-		return new NodeOwnership(scheduler, new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), work,
+		return new NodeOwnership(scheduler, new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), permits,
 				() -> view, () -> false);
 	}
 

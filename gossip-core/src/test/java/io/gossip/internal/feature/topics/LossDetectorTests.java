@@ -54,16 +54,16 @@ class LossDetectorTests {
 
 	LossDetectorTests() {
 		Scheduler scheduler = this.time.newScheduler();
-		TopicChannel channel = new TopicChannel("prices", scheduler,
+		TopicReceiver topicReceiver = new TopicReceiver("prices", scheduler,
 				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, new MessageBudget(), 16,
 				(member) -> {
 					this.audienceTests++;
 					return member.name().startsWith("orders");
 				});
 		long startNanos = scheduler.nanoTime();
-		channel.subscribe(
+		topicReceiver.subscribe(
 				(missed) -> this.secondsOfReports.add(Duration.ofNanos(scheduler.nanoTime() - startNanos).toSeconds()));
-		this.detector = new LossDetector(scheduler, List.of(channel), this::view);
+		this.detector = new LossDetector(scheduler, List.of(topicReceiver), this::view);
 	}
 
 	private ClusterView view() {

@@ -46,7 +46,7 @@ class SharedLinkTests {
 		this.world.run(Duration.ofSeconds(10));
 		assertThat(delays).hasSize(21);
 		assertThat(delays.stream().sorted().toList().get(10))
-			.isLessThan(Duration.ofSeconds(12L * Pace.MIN_WINDOW_BYTES).dividedBy(BYTES_PER_SECOND));
+			.isLessThan(Duration.ofSeconds(12L * FlowController.MIN_WINDOW_BYTES).dividedBy(BYTES_PER_SECOND));
 	}
 
 }

@@ -149,7 +149,8 @@ final class Traffic {
 	}
 
 	void assertThatTheBudgetIsFree(int node) {
-		assertThat(topic(node, 0)).extracting("channel.budget", InstanceOfAssertFactories.type(MessageBudget.class))
+		assertThat(topic(node, 0))
+			.extracting("topicReceiver.budget", InstanceOfAssertFactories.type(MessageBudget.class))
 			.returns((long) MessageBudget.MAX_BYTES, MessageBudget::freeBytes);
 	}
 

@@ -42,7 +42,7 @@ class LateTableTests {
 	}
 
 	private GossipNode gateway() {
-		return this.database.start(this.database.node("gateway", null, ValueSites.NONE, ValueStorage.MEMORY));
+		return this.database.start(this.database.node("gateway", null, ValueStoreLocations.NONE, ValueStorage.MEMORY));
 	}
 
 	private GossipNode withSavedSwitch() {
@@ -187,7 +187,7 @@ class LateTableTests {
 
 	@Test
 	void aMemberThatWasSeenUnreadyIsNoStandIn() {
-		GossipNode earlier = this.database.node("orders", null, ValueSites.NONE, ValueStorage.MEMORY);
+		GossipNode earlier = this.database.node("orders", null, ValueStoreLocations.NONE, ValueStorage.MEMORY);
 		earlier.services().putLibraryMetadata(ServiceMetadata.NOT_READY, "starting");
 		this.database.start(earlier);
 		this.database.goDown();

@@ -179,7 +179,7 @@ class SavedRunsTests {
 						.set(Settings.VALUES_STORE, store)
 						.build(),
 					(seed != null) ? SimulatedHosts.through(seed) : null,
-					new ValueSites(null, directory, null, "", true));
+					new ValueStoreLocations(null, directory, null, "", true));
 	}
 
 	private static void copy(Path from, Path to) throws IOException {
@@ -234,7 +234,7 @@ class SavedRunsTests {
 		this.database.stop(gateway);
 		stopUntil(FIRST_TIME.plus(HOUR.multipliedBy(2)));
 		gateway = this.database.start(named("gateway", null, backup, ValueStorage.MEMORY));
-		start(this.database.node("orders", gateway, ValueSites.NONE, ValueStorage.MEMORY));
+		start(this.database.node("orders", gateway, ValueStoreLocations.NONE, ValueStorage.MEMORY));
 		assertThat(this.runs).containsExactly(FIRST_TIME);
 	}
 
@@ -250,7 +250,7 @@ class SavedRunsTests {
 	@Test
 	void whatAMemberRemembersIsMadeUpHoweverLateAndWithoutAWarning() {
 		GossipNode gateway = this.database
-			.start(this.database.node("gateway", null, ValueSites.NONE, ValueStorage.MEMORY));
+			.start(this.database.node("gateway", null, ValueStoreLocations.NONE, ValueStorage.MEMORY));
 		start(this.database.node("orders", gateway));
 		stopUntil(FIRST_TIME.plus(HOUR.multipliedBy(2)));
 		start(this.database.node("orders", gateway));
@@ -315,7 +315,8 @@ class SavedRunsTests {
 	@ParameterizedTest
 	@CsvSource({ "true, 1", "false, 0" })
 	void aStateDirectoryKeepsTheRecordsButTheHomeDoesNot(boolean hasDirectory, int madeUp, @TempDir Path home) {
-		ValueSites sites = new ValueSites(null, hasDirectory ? home.resolve("state") : null, home, "", true);
+		ValueStoreLocations sites = new ValueStoreLocations(null, hasDirectory ? home.resolve("state") : null, home, "",
+				true);
 		GossipNode member = start();
 		start(this.database.node("orders", member, sites, ValueStorage.FILE));
 		member.cluster().values().put("flag", "on");
@@ -327,7 +328,7 @@ class SavedRunsTests {
 		this.database.stop(this.node);
 		this.database.rows.clear();
 		GossipNode moved = this.database.start(this.database.node("orders", null,
-				new ValueSites(this.database, sites.stateDirectory(), home, "", true), ValueStorage.JDBC));
+				new ValueStoreLocations(this.database, sites.stateDirectory(), home, "", true), ValueStorage.JDBC));
 		assertThat(moved.cluster().values().all()).containsOnlyKeys("flag");
 		assertThat(savedRuns()).isEqualTo(madeUp);
 	}
@@ -336,11 +337,12 @@ class SavedRunsTests {
 	@EnumSource(names = { "FILE", "JDBC" })
 	void theOlderHomeIsNotTakenOverBesideADamagedFileInTheDirectory(ValueStorage storage, @TempDir Path home)
 			throws IOException {
-		start(this.database.node("orders", null, new ValueSites(null, null, home, "", true), ValueStorage.FILE));
+		start(this.database.node("orders", null, new ValueStoreLocations(null, null, home, "", true),
+				ValueStorage.FILE));
 		this.node.cluster().values().put("charging", "on");
 		this.database.stop(this.node);
 		Path state = home.resolve("state");
-		start(this.database.node("orders", null, new ValueSites(null, state, home.resolve("other"), "", true),
+		start(this.database.node("orders", null, new ValueStoreLocations(null, state, home.resolve("other"), "", true),
 				ValueStorage.FILE));
 		this.node.cluster().values().put("charging", "off");
 		this.database.stop(this.node);
@@ -348,7 +350,7 @@ class SavedRunsTests {
 			Files.writeString(files.filter((file) -> file.toString().endsWith(".values")).findAny().orElseThrow(),
 					"damaged");
 		}
-		ValueSites sites = new ValueSites(this.database, state, home, "", true);
+		ValueStoreLocations sites = new ValueStoreLocations(this.database, state, home, "", true);
 		this.database.failure = new ValueStore.Refusal("permission denied", new IOException());
 		this.database.stop(start(this.database.node("orders", null, sites, storage)));
 		this.database.failure = null;
@@ -358,10 +360,11 @@ class SavedRunsTests {
 
 	@Test
 	void aDirectoryWithNothingButLastRunsDoesNotKeepTheTableFromTakingOverTheHome(@TempDir Path home) {
-		start(this.database.node("orders", null, new ValueSites(null, null, home, "", true), ValueStorage.FILE));
+		start(this.database.node("orders", null, new ValueStoreLocations(null, null, home, "", true),
+				ValueStorage.FILE));
 		this.node.cluster().values().put("charging", "off");
 		this.database.stop(this.node);
-		ValueSites sites = new ValueSites(this.database, home.resolve("state"), home, "", true);
+		ValueStoreLocations sites = new ValueStoreLocations(this.database, home.resolve("state"), home, "", true);
 		this.database.failure = new ValueStore.Refusal("permission denied", new IOException());
 		this.database.stop(start(this.database.node("orders", null, sites, ValueStorage.JDBC)));
 		this.database.failure = null;

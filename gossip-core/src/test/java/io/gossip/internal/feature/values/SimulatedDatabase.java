@@ -38,10 +38,10 @@ class SimulatedDatabase implements ValueStore {
 	Node lastHost;
 
 	GossipNode node(String service, GossipNode seed) {
-		return node(service, seed, new ValueSites(this, null, null, "", true), ValueStorage.JDBC);
+		return node(service, seed, new ValueStoreLocations(this, null, null, "", true), ValueStorage.JDBC);
 	}
 
-	GossipNode node(String service, GossipNode seed, ValueSites sites, ValueStorage store) {
+	GossipNode node(String service, GossipNode seed, ValueStoreLocations sites, ValueStorage store) {
 		GossipConfig config = SimulatedHosts.named(null)
 			.set(Settings.SERVICE, service)
 			.set(Settings.VALUES_STORE, store)

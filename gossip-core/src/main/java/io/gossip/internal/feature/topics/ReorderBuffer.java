@@ -15,7 +15,7 @@ import io.gossip.internal.support.Scheduler;
  * Puts the messages that one instance publishes on one topic in order, and fetches those
  * that are missing. Only the node thread calls the methods.
  */
-final class Inbox {
+final class ReorderBuffer {
 
 	/** Gossiped messages may overtake each other by this much. */
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -29,7 +29,7 @@ final class Inbox {
 	/** The size of a gap comes from a peer, and must not make a counter overflow. */
 	private static final long MAX_LOST = 1_000_000;
 
-	private final TopicChannel channel;
+	private final TopicReceiver topicReceiver;
 
 	private final Scheduler scheduler;
 
@@ -71,8 +71,8 @@ final class Inbox {
 
 	private boolean isClosed;
 
-	Inbox(TopicChannel channel, Scheduler scheduler, Messenger messenger, Member publisher) {
-		this.channel = channel;
+	ReorderBuffer(TopicReceiver topicReceiver, Scheduler scheduler, Messenger messenger, Member publisher) {
+		this.topicReceiver = topicReceiver;
 		this.scheduler = scheduler;
 		this.messenger = messenger;
 		this.publisher = publisher;
@@ -100,13 +100,13 @@ final class Inbox {
 		boolean isAfterGap = first > this.next;
 		long number = first;
 		if (first == this.next && this.early.isEmpty()) {
-			int delivered = this.channel.deliverWhileRoom(sender, payloads);
+			int delivered = this.topicReceiver.deliverWhileRoom(sender, payloads);
 			this.fetches = (delivered > 0) ? 0 : this.fetches;
 			this.ignored = Long.MAX_VALUE;
 			this.next += delivered;
 			number += delivered;
 		}
-		boolean hasRoom = number - first < payloads.size() && this.channel.hasRoomInInboxes();
+		boolean hasRoom = number - first < payloads.size() && this.topicReceiver.hasRoomToReorder();
 		for (byte[] payload : payloads.subList((int) (number - first), payloads.size())) {
 			this.ignored = (number < this.next) ? Math.min(this.ignored, number) : Long.MAX_VALUE;
 			if (number > this.next && !hasRoom) {
@@ -162,7 +162,7 @@ final class Inbox {
 	 */
 	void onRewind(long published) {
 		if (this.next > published) {
-			this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
+			this.topicReceiver.report(MessagesMissed.Cause.LOST, this.publisher);
 			this.next = Math.max(Math.min(published, this.ignored), 0);
 		}
 		clearEarly();
@@ -183,7 +183,7 @@ final class Inbox {
 	private void skipTo(long number, boolean isLost) {
 		if (number > this.next) {
 			if (isLost) {
-				this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
+				this.topicReceiver.report(MessagesMissed.Cause.LOST, this.publisher);
 			}
 			this.next = number;
 			this.fetches = 0;
@@ -194,17 +194,18 @@ final class Inbox {
 	}
 
 	/**
-	 * Counts what a publisher that is gone has certainly taken with it. Until this inbox
-	 * has a position, the messages that it lacks may all be from before this node
-	 * listened.
+	 * Counts what a publisher that is gone has certainly taken with it. Until this
+	 * reorder buffer has a position, the messages that it lacks may all be from before
+	 * this node listened.
 	 */
 	private long missingBelow(long number) {
 		return (this.next > 0) ? number - this.next : this.early.headMap(number).size();
 	}
 
 	private void reportLost(long count, boolean isUnreachable) {
-		if (count > 0 && this.channel.isListenedTo()) {
-			this.messenger.reportLost(this.channel.name(), this.publisher, Math.min(count, MAX_LOST), isUnreachable);
+		if (count > 0 && this.topicReceiver.isListenedTo()) {
+			this.messenger.reportLost(this.topicReceiver.name(), this.publisher, Math.min(count, MAX_LOST),
+					isUnreachable);
 		}
 	}
 
@@ -216,7 +217,7 @@ final class Inbox {
 
 	private void countEarly(int bytes) {
 		this.earlyBytes += bytes;
-		this.channel.countInInboxes(bytes);
+		this.topicReceiver.countInReorderBuffers(bytes);
 	}
 
 	private void clearEarly() {
@@ -225,12 +226,12 @@ final class Inbox {
 	}
 
 	private boolean hasRoom() {
-		return this.channel.hasRoom(this.publisher);
+		return this.topicReceiver.hasRoom(this.publisher);
 	}
 
 	private void deliverWhile(BooleanSupplier hasRoom) {
 		while (this.early.containsKey(this.next) && hasRoom.getAsBoolean()) {
-			this.channel.deliver(this.publisher, remove(this.next++));
+			this.topicReceiver.deliver(this.publisher, remove(this.next++));
 			this.fetches = 0;
 		}
 	}
@@ -292,14 +293,14 @@ final class Inbox {
 		this.fetches++;
 		this.isFetching = true;
 		this.fetchedFrom = this.next;
-		var _ = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(), this.next,
-				this.sinceNanos, Math.max(this.next, this.known))
+		var _ = this.messenger.send(this.publisher, null, new Control.Fetch(this.topicReceiver.name(), startId(),
+				this.next, this.sinceNanos, Math.max(this.next, this.known))
 			.encode());
 	}
 
 	/** Queues what has arrived, because its publisher cannot wait for the listeners. */
 	void flush() {
-		deliverWhile(() -> this.channel.backlogBytes(this.publisher) < MessageBudget.MAX_BYTES);
+		deliverWhile(() -> this.topicReceiver.backlogBytes(this.publisher) < MessageBudget.MAX_BYTES);
 	}
 
 	/** Gives up the messages that the publisher has taken with it. */

@@ -28,11 +28,12 @@ import io.gossip.internal.support.DataStreams;
  * unless the sender is established and the receiver is not.
  * @param terms those of the declared jobs. They travel at the end of the report.
  */
-record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse, Set<Key> scopes, Set<Key> delayed,
+record OwnershipState(boolean isEstablished, boolean isCandidate, boolean isFirstUse, Set<Key> scopes, Set<Key> delayed,
 		Set<Key> busy, Set<NodeId> roster, Map<String, JobTerms> terms) {
 
-	/** The statement of an instance that takes no part. */
-	static final Statement NONE = new Statement(false, false, false, Set.of(), Set.of(), Set.of(), Set.of(), Map.of());
+	/** The ownership state of an instance that takes no part. */
+	static final OwnershipState NONE = new OwnershipState(false, false, false, Set.of(), Set.of(), Set.of(), Set.of(),
+			Map.of());
 
 	boolean wants(Key key) {
 		return this.isCandidate && this.scopes.contains(key.scope()) && !this.delayed.contains(key);
@@ -42,13 +43,13 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 		return this.isCandidate || !this.busy.isEmpty();
 	}
 
-	Statement with(Set<Key> otherBusy, Set<NodeId> otherRoster) {
-		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
+	OwnershipState with(Set<Key> otherBusy, Set<NodeId> otherRoster) {
+		return new OwnershipState(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
 				otherBusy, otherRoster, this.terms);
 	}
 
-	Statement withTerms(Map<String, JobTerms> other) {
-		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
+	OwnershipState withTerms(Map<String, JobTerms> other) {
+		return new OwnershipState(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
 				this.busy, this.roster, other);
 	}
 
@@ -71,7 +72,7 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 		}
 	}
 
-	static Statement read(DataInput in) throws IOException {
+	static OwnershipState read(DataInput in) throws IOException {
 		int flags = in.readByte();
 		Set<Key> scopes = readKeys(in);
 		Set<Key> delayed = readKeys(in);
@@ -80,7 +81,7 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 		for (int left = in.readInt(); left > 0; left--) {
 			roster.add(DataStreams.readId(in));
 		}
-		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, delayed, busy, roster,
+		return new OwnershipState((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, delayed, busy, roster,
 				Map.of());
 	}
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-class OutletTests {
+class PublishBufferTests {
 
 	private final VirtualTime time = new VirtualTime();
 
@@ -22,7 +22,7 @@ class OutletTests {
 
 	@Test
 	void aNodeThatIsNoMemberOnlyFailsTheStage() {
-		new Outlet(this.time.newScheduler(), this::fail, (_, _) -> this.result.complete(null)).add(new byte[1],
+		new PublishBuffer(this.time.newScheduler(), this::fail, (_, _) -> this.result.complete(null)).add(new byte[1],
 				this.result, null);
 		this.time.runDue();
 		assertThat(this.result.exceptionNow()).isSameAs(this.failure);
@@ -30,7 +30,7 @@ class OutletTests {
 
 	@Test
 	void aBugOfThePublisherIsNotSwallowed() {
-		new Outlet(this.time.newScheduler(), () -> {
+		new PublishBuffer(this.time.newScheduler(), () -> {
 		}, (_, _) -> fail()).add(new byte[1], this.result, null);
 		assertThatIllegalStateException().isThrownBy(this.time::runDue).isSameAs(this.failure);
 		assertThat(this.result.exceptionNow()).isSameAs(this.failure);

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * because it may have given up waiting for the table itself. Only the node thread calls
  * the methods.
  */
-final class StandIn {
+final class PeerValuesFallback {
 
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-	private final ValueArrival.Node node;
+	private final InitialValuesLoader.Node node;
 
 	private final Scheduler scheduler;
 
@@ -40,7 +40,7 @@ final class StandIn {
 
 	private boolean isAsking;
 
-	StandIn(ValueArrival.Node node, Scheduler scheduler, Runnable onRetry) {
+	PeerValuesFallback(InitialValuesLoader.Node node, Scheduler scheduler, Runnable onRetry) {
 		this.node = node;
 		this.scheduler = scheduler;
 		this.onRetry = onRetry;
@@ -56,7 +56,7 @@ final class StandIn {
 			List<Member> others = this.node.instances()
 				.filter((member) -> !member.id().equals(this.node.self().id()))
 				.toList();
-			others.stream().filter(StandIn::isDoubtful).map(Member::id).forEach(this.doubted::add);
+			others.stream().filter(PeerValuesFallback::isDoubtful).map(Member::id).forEach(this.doubted::add);
 			this.candidates = others.stream().map(Member::id).filter((id) -> !this.doubted.contains(id)).toList();
 		}
 		if (this.candidates.isEmpty() || this.node.phase() != NodePhase.JOINED) {

@@ -7,16 +7,16 @@ import io.gossip.NodePhase;
 import io.gossip.internal.protocol.Finding;
 
 /**
- * How a feature or a monitor follows a run of the node. After each step of the engine,
- * the methods that apply are called in the order in which they are declared here, each on
- * all listeners before the next. The events of a node that cannot join come in between.
+ * How a feature or a monitor follows a running node. After each step of the engine, the
+ * methods that apply are called in the order in which they are declared here, each on all
+ * listeners before the next. The events of a node that cannot join come in between.
  *
  * <p>
  * They run on the node thread and must not block, and an exception within a step stops
  * the node. Only the change to {@link NodePhase#STOPPED} may come on another thread, if
  * the node thread is stuck or gone.
  */
-public interface RunListener {
+public interface NodeListener {
 
 	/** Handles a finding of the engine or the transport, until the node has left. */
 	default void onFinding(Finding finding) {

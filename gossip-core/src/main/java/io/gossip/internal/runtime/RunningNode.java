@@ -26,13 +26,13 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.feature.comparison.ViewExchange;
-import io.gossip.internal.feature.jobs.JobMemory;
-import io.gossip.internal.feature.ownership.OwnershipRun;
+import io.gossip.internal.feature.jobs.JobRecordTable;
+import io.gossip.internal.feature.ownership.OwnershipCoordinator;
 import io.gossip.internal.feature.topics.NodeTopics;
-import io.gossip.internal.feature.values.SavedValues;
-import io.gossip.internal.feature.values.ValueArrival;
+import io.gossip.internal.feature.values.InitialValuesLoader;
+import io.gossip.internal.feature.values.ValuePersistence;
 import io.gossip.internal.feature.values.ValuesMonitor;
 import io.gossip.internal.monitor.JoinMonitor;
 import io.gossip.internal.monitor.NetworkMonitor;
@@ -55,12 +55,12 @@ import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node, with its own endpoint, engine and start id. It wires the parts of
- * the run, and passes what the engine reports to their {@link RunListener}s.
- * {@link Startup} and {@link Shutdown} decide how the run begins and ends. Only the node
+ * A node from one start to the next halt, with its own endpoint, engine and start id. It
+ * wires its parts, and passes what the engine reports to their {@link NodeListener}s.
+ * {@link Startup} and {@link Shutdown} decide how it starts and stops. Only the node
  * thread calls the methods, except for {@link #start}.
  */
-final class NodeRun implements EngineDriver.Listener {
+final class RunningNode implements EngineDriver.Listener {
 
 	final Transport.Endpoint endpoint;
 
@@ -84,9 +84,9 @@ final class NodeRun implements EngineDriver.Listener {
 
 	final PartitionMonitor partitionMonitor;
 
-	final SavedValues savedValues;
+	final ValuePersistence valuePersistence;
 
-	final ValueArrival arrival;
+	final InitialValuesLoader initialValues;
 
 	private final long startedNanos;
 
@@ -98,19 +98,19 @@ final class NodeRun implements EngineDriver.Listener {
 
 	private final @Nullable StateKeeper keeper;
 
-	private final OwnershipRun ownership;
+	private final OwnershipCoordinator ownership;
 
 	private final FormerMembers formerMembers;
 
-	private final List<RunListener> listeners = new ArrayList<>();
+	private final List<NodeListener> listeners = new ArrayList<>();
 
 	/** The receivers of the messages that nodes send among themselves, by topic. */
 	private final Map<String, Consumer<GossipMessage>> reservedTopics = new HashMap<>();
 
-	/** The values of the engine, which the next run takes over. */
+	/** The values of the engine, which the next running node takes over. */
 	private @Nullable Values values;
 
-	NodeRun(NodeComponents node, NodeId id, Transport.Endpoint endpoint, @Nullable StateFile file,
+	RunningNode(NodeComponents node, NodeId id, Transport.Endpoint endpoint, @Nullable StateFile file,
 			CompletableFuture<Admission> decided) {
 		GossipConfig config = node.config();
 		Scheduler scheduler = node.scheduler();
@@ -124,12 +124,12 @@ final class NodeRun implements EngineDriver.Listener {
 				node.warnings());
 		this.driver = new EngineDriver(config, scheduler, endpoint, node.counters(), this.state, this);
 		this.metadata = new MetadataPublisher(this.driver, this.state, this::collectMetadata);
-		this.keeper = (file != null) ? new StateKeeper(file, JobMemory::isRestorable, scheduler, node.warnings(),
+		this.keeper = (file != null) ? new StateKeeper(file, JobRecordTable::isRestorable, scheduler, node.warnings(),
 				node.counters(), this::onStateDeleted) : null;
-		RunAdapter adapter = new RunAdapter(node, this, this.keeper);
-		this.savedValues = new SavedValues(node.valueSites(), config, adapter, scheduler, node.warnings(),
-				node.counters(), this::areValuesAwaited);
-		this.arrival = new ValueArrival(adapter, this.savedValues, scheduler);
+		RunningNodeAdapter adapter = new RunningNodeAdapter(node, this, this.keeper);
+		this.valuePersistence = new ValuePersistence(node.valueStoreLocations(), config, adapter, scheduler,
+				node.warnings(), node.counters(), this::areValuesAwaited);
+		this.initialValues = new InitialValuesLoader(adapter, this.valuePersistence, scheduler);
 		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
 		this.exchange = new ViewExchange(scheduler, node.callbacks().newLane(), this.state::view,
 				(to, body) -> node.calls().submit((written) -> this.driver.send("ask for a view", to, body, written)),
@@ -137,7 +137,8 @@ final class NodeRun implements EngineDriver.Listener {
 
 		// The listeners are called in this order. Features and monitors get each event
 		// before the application does.
-		this.ownership = listen(new OwnershipRun(node.ownership(), adapter, hasFixedPort && endpoint.hasPeers()));
+		this.ownership = listen(
+				new OwnershipCoordinator(node.ownership(), adapter, hasFixedPort && endpoint.hasPeers()));
 		listen(node.values());
 		this.formerMembers = listen(new FormerMembers(this.state, node.events().application()::publish));
 		this.joinMonitor = listen(new JoinMonitor(config, scheduler, node.warnings(), this.log, adapter));
@@ -155,17 +156,17 @@ final class NodeRun implements EngineDriver.Listener {
 		this.startup = listen(new Startup(node, endpoint, this.driver, this.state, this.log, this.joinMonitor,
 				this.metadata, this::publish, decided));
 		this.shutdown = listen(new Shutdown(node, this.driver, this.state, this.log, this.startup, this.ownership,
-				new Shutdown.Resources(endpoint, this.exchange, this.keeper, this.savedValues, this.arrival),
+				new Shutdown.Resources(endpoint, this.exchange, this.keeper, this.valuePersistence, this.initialValues),
 				(phase) -> advance(phase, List.of())));
 
 		this.reservedTopics.put(NodeTopics.CONTROL, node.topics()::onControl);
-		this.reservedTopics.put(OwnershipRun.TOPIC,
+		this.reservedTopics.put(OwnershipCoordinator.TOPIC,
 				(message) -> this.ownership.onMessage(message.origin(), message.payload()));
 		this.reservedTopics.put(ViewExchange.QUESTION, this.exchange::onQuestion);
 		this.reservedTopics.put(ViewExchange.ANSWER, this.exchange::onAnswer);
 	}
 
-	private <T extends RunListener> T listen(T listener) {
+	private <T extends NodeListener> T listen(T listener) {
 		this.listeners.add(listener);
 		return listener;
 	}
@@ -173,14 +174,15 @@ final class NodeRun implements EngineDriver.Listener {
 	/**
 	 * Opens the endpoint and begins to join. This blocks, and releases the endpoint if it
 	 * fails.
-	 * @param previous the run whose values, jobs and members this one takes over, or null
-	 * @param onOpen receives this run before it can join or publish an event
+	 * @param previous the running node whose values, jobs and members this one takes
+	 * over, or null
+	 * @param onOpen receives this node before it can join or publish an event
 	 */
-	void start(@Nullable NodeRun previous, Consumer<NodeRun> onOpen) {
+	void start(@Nullable RunningNode previous, Consumer<RunningNode> onOpen) {
 		try {
 			StateKeeper.Saved saved = (this.keeper != null) ? this.keeper.read() : StateKeeper.Saved.NONE;
-			if (!this.savedValues.read()) {
-				this.arrival.onTableUnread();
+			if (!this.valuePersistence.read()) {
+				this.initialValues.onTableUnread();
 			}
 			if (this.node.scheduler().isNodeThread()) {
 				open(saved, previous, onOpen);
@@ -195,7 +197,7 @@ final class NodeRun implements EngineDriver.Listener {
 		}
 	}
 
-	private void open(StateKeeper.Saved saved, @Nullable NodeRun previous, Consumer<NodeRun> onOpen) {
+	private void open(StateKeeper.Saved saved, @Nullable RunningNode previous, Consumer<RunningNode> onOpen) {
 		List<byte[]> values = new ArrayList<>();
 		if (previous != null) {
 			values.addAll(Objects.requireNonNull(previous.values).export());
@@ -217,7 +219,7 @@ final class NodeRun implements EngineDriver.Listener {
 		if (!values.isEmpty()) {
 			this.driver.input((running, nowNanos) -> running.values().restore(nowNanos, this.started, values));
 		}
-		this.savedValues.open(engine.values());
+		this.valuePersistence.open(engine.values());
 		this.startup.begin();
 	}
 
@@ -229,11 +231,11 @@ final class NodeRun implements EngineDriver.Listener {
 	}
 
 	private boolean areValuesAwaited() {
-		return this.arrival.isAwaited();
+		return this.initialValues.isAwaited();
 	}
 
 	private void onStateDeleted() {
-		this.savedValues.saveAgain();
+		this.valuePersistence.saveAgain();
 	}
 
 	private GossipEngine createEngine(StateFile.Versions versions) {
@@ -258,7 +260,7 @@ final class NodeRun implements EngineDriver.Listener {
 		SortedMap<String, String> entries = this.node.metadata().all();
 		entries.put(ServiceMetadata.STARTED, this.started.truncatedTo(ChronoUnit.SECONDS).toString());
 		this.ownership.describe(entries);
-		this.arrival.describe(entries);
+		this.initialValues.describe(entries);
 		return entries;
 	}
 
@@ -312,8 +314,8 @@ final class NodeRun implements EngineDriver.Listener {
 		if (this.keeper != null) {
 			this.keeper.keep(engine.incarnation(), engine.self().contentVersion());
 		}
-		this.savedValues.review();
-		this.arrival.review();
+		this.valuePersistence.review();
+		this.initialValues.review();
 	}
 
 	/** Publishes events, together with the phase that they may have led to. */

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * appear as those of the store, so that its next update saves them. Only the saver's
  * worker calls the methods.
  */
-final class Takeover implements ValueStore {
+final class MigratingValueStore implements ValueStore {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
@@ -39,7 +39,7 @@ final class Takeover implements ValueStore {
 
 	private boolean isIgnored;
 
-	private Takeover(ValueStore store, List<ValueFile> files, Rule rule, Warnings warnings) {
+	private MigratingValueStore(ValueStore store, List<ValueFile> files, Rule rule, Warnings warnings) {
 		this.store = store;
 		this.files = new ArrayList<>(files);
 		this.rule = rule;
@@ -48,7 +48,7 @@ final class Takeover implements ValueStore {
 
 	static ValueStore of(ValueStore store, List<ValueFile> files, Rule rule, Warnings warnings) {
 		List<ValueFile> found = files.stream().filter(ValueFile::exists).toList();
-		return found.isEmpty() ? store : new Takeover(store, found, rule, warnings);
+		return found.isEmpty() ? store : new MigratingValueStore(store, found, rule, warnings);
 	}
 
 	@Override

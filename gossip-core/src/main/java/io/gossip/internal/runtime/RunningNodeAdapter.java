@@ -11,9 +11,9 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.internal.feature.ownership.OwnershipCoordinator;
 import io.gossip.internal.feature.ownership.OwnershipNode;
-import io.gossip.internal.feature.ownership.OwnershipRun;
-import io.gossip.internal.feature.values.ValueArrival;
+import io.gossip.internal.feature.values.InitialValuesLoader;
 import io.gossip.internal.monitor.MonitoredNode;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.values.Values;
@@ -22,28 +22,31 @@ import io.gossip.internal.state.StateKeeper;
 import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
 
-/** Gives ownership, the monitors and the saved values what they need from one run. */
-record RunAdapter(NodeComponents node, NodeRun run,
-		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode, ValueArrival.Node {
+/**
+ * Gives ownership, the monitors and the saved values what they need from one running
+ * node.
+ */
+record RunningNodeAdapter(NodeComponents node, RunningNode runningNode,
+		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode, InitialValuesLoader.Node {
 
 	@Override
 	public NodePhase phase() {
-		return this.run.state.phase();
+		return this.runningNode.state.phase();
 	}
 
 	@Override
 	public Member self() {
-		return this.run.state.self();
+		return this.runningNode.state.self();
 	}
 
 	@Override
 	public ClusterView view() {
-		return this.run.state.view();
+		return this.runningNode.state.view();
 	}
 
 	@Override
 	public boolean isCutOff() {
-		return Boolean.TRUE.equals(this.run.driver.read(GossipEngine::isolated));
+		return Boolean.TRUE.equals(this.runningNode.driver.read(GossipEngine::isolated));
 	}
 
 	@Override
@@ -56,63 +59,63 @@ record RunAdapter(NodeComponents node, NodeRun run,
 	public boolean hasHeardSince(Member member, long sinceNanos) {
 		long nowNanos = this.node.scheduler().nanoTime();
 		return Boolean.TRUE
-			.equals(this.run.driver.read((engine) -> engine.hasHeardSince(nowNanos, member, sinceNanos)));
+			.equals(this.runningNode.driver.read((engine) -> engine.hasHeardSince(nowNanos, member, sinceNanos)));
 	}
 
 	@Override
 	public boolean lacksSnapshot() {
-		return this.run.startup.lacksSnapshot();
+		return this.runningNode.startup.lacksSnapshot();
 	}
 
 	@Override
 	public void askForValues(NodeId member) {
-		this.run.driver.input((engine, nowNanos) -> engine.askForValues(nowNanos, member));
+		this.runningNode.driver.input((engine, nowNanos) -> engine.askForValues(nowNanos, member));
 	}
 
 	@Override
 	public boolean hasValuesOf(NodeId member) {
-		return Boolean.TRUE.equals(this.run.driver.read((engine) -> engine.hasValuesOf(member)));
+		return Boolean.TRUE.equals(this.runningNode.driver.read((engine) -> engine.hasValuesOf(member)));
 	}
 
 	@Override
 	public void restoreValues(List<byte[]> entries) {
-		this.run.driver
+		this.runningNode.driver
 			.input((engine, nowNanos) -> engine.values().restore(nowNanos, this.node.scheduler().now(), entries));
 	}
 
 	@Override
 	public CompletableFuture<Void> expectValues() {
-		return this.run.arrival.expect();
+		return this.runningNode.initialValues.expect();
 	}
 
 	@Override
 	public CompletableFuture<Void> whenValuesKnown() {
-		return this.run.arrival.whenKnown();
+		return this.runningNode.initialValues.whenKnown();
 	}
 
 	@Override
-	public boolean keepsRuns() {
-		return this.run.savedValues.keepsRuns();
+	public boolean keepsJobRuns() {
+		return this.runningNode.valuePersistence.keepsJobRuns();
 	}
 
 	@Override
 	public @Nullable String savedRun(String id) {
-		return this.run.driver.read((engine) -> engine.values().get(Values.runKey(id)));
+		return this.runningNode.driver.read((engine) -> engine.values().get(Values.runKey(id)));
 	}
 
 	@Override
 	public Map<String, ClusterValue> savedRuns() {
-		return Objects.requireNonNullElse(this.run.driver.read((engine) -> engine.values().runs()), Map.of());
+		return Objects.requireNonNullElse(this.runningNode.driver.read((engine) -> engine.values().runs()), Map.of());
 	}
 
 	@Override
-	public CompletableFuture<Void> saveRun(String id, @Nullable String text) {
+	public CompletableFuture<Void> saveJobRun(String id, @Nullable String text) {
 		return CompletableFuture.runAsync(() -> putRun(id, text), this.node.scheduler()::execute)
-			.thenCompose((done) -> this.run.savedValues.saveRun());
+			.thenCompose((done) -> this.runningNode.valuePersistence.saveJobRun());
 	}
 
 	private void putRun(String id, @Nullable String text) {
-		this.run.driver.input(
+		this.runningNode.driver.input(
 				(engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler().now(), Values.runKey(id), text));
 		if (text != null && phase() == NodePhase.JOINED && savedRun(id) == null) {
 			this.node.warnings()
@@ -125,28 +128,28 @@ record RunAdapter(NodeComponents node, NodeRun run,
 
 	@Override
 	public void publishMetadata() {
-		this.run.metadata.publish();
+		this.runningNode.metadata.publish();
 	}
 
 	@Override
 	public void introduceTo(Member receiver) {
-		this.run.driver.inputLater((engine, nowNanos) -> engine.sendRecord(nowNanos, List.of(receiver)));
+		this.runningNode.driver.inputLater((engine, nowNanos) -> engine.sendRecord(nowNanos, List.of(receiver)));
 	}
 
 	@Override
 	public void send(Member receiver, byte[] payload) {
-		byte[] body = MessageBody.encodeReserved(OwnershipRun.TOPIC, payload);
-		this.run.driver.inputLater((engine, nowNanos) -> engine.send(nowNanos, receiver.id(), body));
+		byte[] body = MessageBody.encodeReserved(OwnershipCoordinator.TOPIC, payload);
+		this.runningNode.driver.inputLater((engine, nowNanos) -> engine.send(nowNanos, receiver.id(), body));
 	}
 
 	@Override
 	public void sendHeartbeats(List<Member> members) {
-		this.run.driver.inputLater((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
+		this.runningNode.driver.inputLater((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
 	}
 
 	@Override
 	public @Nullable Long reachedNanos(Member member) {
-		return this.run.driver.read((engine) -> engine.reachedNanos(member));
+		return this.runningNode.driver.read((engine) -> engine.reachedNanos(member));
 	}
 
 	@Override

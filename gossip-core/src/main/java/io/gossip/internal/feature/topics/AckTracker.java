@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Tells members how far this node has published, until they confirm that they have all of
  * it. Only the node thread calls the methods.
  */
-final class Summaries {
+final class AckTracker {
 
 	/** After this many unanswered summaries, gossip may still find a way around. */
 	private static final int SUMMARIES_BEFORE_GOSSIP = 2;
@@ -39,11 +39,11 @@ final class Summaries {
 	private boolean isLast;
 
 	/**
-	 * Creates the summaries of one run.
+	 * Creates the tracker of one running node.
 	 * @param feeds a live view of the topics on which this node has published
 	 * @param onSettled runs when a member owes no confirmation any more
 	 */
-	Summaries(Scheduler scheduler, Messenger messenger, Collection<Feed> feeds, Runnable onSettled) {
+	AckTracker(Scheduler scheduler, Messenger messenger, Collection<Feed> feeds, Runnable onSettled) {
 		this.scheduler = scheduler;
 		this.messenger = messenger;
 		this.startId = messenger.self().startId();
@@ -100,7 +100,7 @@ final class Summaries {
 	}
 
 	/** Returns whether a member is not known to have taken a step of a topic. */
-	boolean lacks(Member member, String topic, Pace.Step step) {
+	boolean lacks(Member member, String topic, FlowController.Step step) {
 		Receiver receiver = this.unconfirmed.get(member.id());
 		return receiver != null && receiver.confirmedVersion < step.version()
 				&& receiver.taken.getOrDefault(topic, 0L) < step.next();
@@ -134,8 +134,8 @@ final class Summaries {
 		for (Feed feed : this.feeds) {
 			// The last summary lists all topics, because a confirmation need not cover
 			// gossiped ones.
-			if ((this.isLast || feed.version > receiver.confirmedVersion) && feed.channel.concerns(member)) {
-				numbers.put(feed.channel.name(), feed.history.next());
+			if ((this.isLast || feed.version > receiver.confirmedVersion) && feed.topicReceiver.concerns(member)) {
+				numbers.put(feed.topicReceiver.name(), feed.history.next());
 			}
 		}
 		Control summary = new Control.Summary(this.startId, this.version, this.scheduler.nanoTime(), this.isLast,
@@ -161,7 +161,7 @@ final class Summaries {
 
 		private int unanswered;
 
-		/** Its last {@link Control.Positions}. */
+		/** The receiver's last {@link Control.Positions}. */
 		private Map<String, Long> taken = Map.of();
 
 	}

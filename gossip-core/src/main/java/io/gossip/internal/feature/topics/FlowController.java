@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Flow control for one topic. Its {@link Outlet} gets as credit what is free of a window
- * of messages that some subscriber has not taken. The calls of a
+ * Flow control for one topic. Its {@link PublishBuffer} gets as credit what is free of a
+ * window of messages that some subscriber has not taken. The calls of a
  * {@linkplain BurstDetector burst} that find the window full wait in line with their
  * messages, and the first is published when each subscriber has taken another step. One
  * that falls a second short of a minimum rate is <em>left behind</em>, and the topic has
  * no credit until that one has caught up. Only the node thread calls the methods.
  */
-final class Pace {
+final class FlowController {
 
 	static final int MIN_WINDOW_BYTES = 64 * 1024;
 
@@ -67,7 +67,7 @@ final class Pace {
 
 	private final Scheduler scheduler;
 
-	private final Outlet outlet;
+	private final PublishBuffer publishBuffer;
 
 	private final Subscribers subscribers;
 
@@ -104,10 +104,10 @@ final class Pace {
 
 	private long burstNanos;
 
-	Pace(String topic, Scheduler scheduler, Outlet outlet, Subscribers subscribers) {
+	FlowController(String topic, Scheduler scheduler, PublishBuffer publishBuffer, Subscribers subscribers) {
 		this.topic = topic;
 		this.scheduler = scheduler;
-		this.outlet = outlet;
+		this.publishBuffer = publishBuffer;
 		this.subscribers = subscribers;
 		this.polls = CoalescingTask.delayed(scheduler, POLL_NANOS, this::poll);
 		this.burstNanos = scheduler.nanoTime() - BURST_GAP_NANOS;
@@ -149,7 +149,7 @@ final class Pace {
 		}
 		else {
 			publication.run();
-			this.outlet.setCredit(this.line.isEmpty() ? Math.min(findFreeBytes(), MIN_WINDOW_BYTES) : 0);
+			this.publishBuffer.setCredit(this.line.isEmpty() ? Math.min(findFreeBytes(), MIN_WINDOW_BYTES) : 0);
 			result.complete(null);
 		}
 	}
@@ -158,7 +158,7 @@ final class Pace {
 	 * Keeps the credit of quiet topics from adding up to more than the connections hold.
 	 */
 	void limitCredit() {
-		this.outlet.limitCredit(MIN_WINDOW_BYTES);
+		this.publishBuffer.limitCredit(MIN_WINDOW_BYTES);
 	}
 
 	boolean isInBurst(long nowNanos) {
@@ -182,8 +182,8 @@ final class Pace {
 	}
 
 	/**
-	 * Those that are left behind keep the window full without holding it back, and are
-	 * forgiven once they are within it.
+	 * Subscribers that are left behind keep the window full without holding it back, and
+	 * are forgiven once they are within it.
 	 */
 	private boolean isPassed(Step step) {
 		long lagBytes = this.bytes - step.bytes;
@@ -205,7 +205,7 @@ final class Pace {
 	 * Completes the stages of an asynchronous burst once the subscribers are within the
 	 * window. A caller that waits for its stages would otherwise outrun even fast ones.
 	 */
-	void completeSoon(Outlet.Batch batch) {
+	void completeSoon(PublishBuffer.Batch batch) {
 		this.stages.addAll(batch.burstResults);
 		reviewStages();
 		if (!this.stages.isEmpty()) {
@@ -244,7 +244,7 @@ final class Pace {
 			results.add(runFirst());
 		}
 		// The callers find the credit when they return.
-		this.outlet.setCredit(this.line.isEmpty() ? findFreeBytes() : 0);
+		this.publishBuffer.setCredit(this.line.isEmpty() ? findFreeBytes() : 0);
 		complete(results);
 	}
 
@@ -312,7 +312,7 @@ final class Pace {
 
 	/** Ends all waits, because the node is no member any more. The line's calls fail. */
 	void close() {
-		this.outlet.setCredit(0);
+		this.publishBuffer.setCredit(0);
 		while (!this.line.isEmpty()) {
 			runFirst().complete(null);
 		}
@@ -337,12 +337,12 @@ final class Pace {
 	interface Subscribers {
 
 		/**
-		 * Returns those that are not known to have taken a step.
+		 * Returns the subscribers that are not known to have taken a step.
 		 * @param laterBytes how much has been published since
 		 */
 		List<Member> lacking(Step step, long laterBytes);
 
-		/** Asks one of them how far it has come. */
+		/** Asks a subscriber how far it has come. */
 		void ask(Member subscriber);
 
 		/** Returns the topic's share of what may be on its way to each of them. */

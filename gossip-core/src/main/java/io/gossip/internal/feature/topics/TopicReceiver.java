@@ -24,13 +24,13 @@ import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving side of one topic: an {@link Inbox} for each publisher, and the
+ * The receiving side of one topic: a {@link ReorderBuffer} for each publisher, and the
  * {@link FairQueue} in which {@link GossipMessage}s and {@link MessagesMissed} wait for
  * the listeners. A full queue drops nothing of other members. Their published messages
- * wait in the inbox or in their history, and the senders of direct messages wait for
- * their receipts.
+ * wait in the reorder buffer or in their history, and the senders of direct messages wait
+ * for their receipts.
  */
-final class TopicChannel extends ListenerQueue<Object> {
+final class TopicReceiver extends ListenerQueue<Object> {
 
 	private static final int MAX_DIRECT_BYTES = 1 << 24;
 
@@ -55,7 +55,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private final Predicate<Member> audience;
 
-	private final Map<Source, Inbox> inboxes = new LinkedHashMap<>();
+	private final Map<Source, ReorderBuffer> reorderBuffers = new LinkedHashMap<>();
 
 	/** Sends the receipts of the direct messages that were queued beyond the limit. */
 	private final Deque<Receipt> receipts = new ArrayDeque<>();
@@ -63,35 +63,36 @@ final class TopicChannel extends ListenerQueue<Object> {
 	/** The last direct message of each sender. */
 	private final Map<NodeId, Direct> lastDirect = new TreeMap<>();
 
-	/** How many there have ever been. */
+	/** How many listeners for messages there have ever been. */
 	private final AtomicInteger messageListeners = new AtomicInteger();
 
 	private final FairQueue waiting;
 
-	/** Only the lane of the listeners uses it. */
+	/** The last message that a codec has refused. Only the listeners' lane uses it. */
 	private @Nullable GossipMessage lastUndecodable;
 
 	private int directCount;
 
 	private long directBytes;
 
-	private long inboxBytes;
+	private long reorderBytes;
 
 	private boolean isLosingOwn;
 
 	/** Messages that were published before this time do not concern this node. */
 	private long sinceNanos;
 
-	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, MessageBudget budget,
+	TopicReceiver(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, MessageBudget budget,
 			int maxQueued, Predicate<Member> audience) {
 		super(callbacks, "topic '" + name + "'");
 		this.name = name;
 		this.scheduler = scheduler;
 		this.messenger = messenger;
 		this.budget = budget;
-		// A fast publisher would outrun its history while the inboxes wait for a timer.
-		this.waiting = new FairQueue(budget,
-				new CoalescingTask(scheduler::execute, () -> this.inboxes.values().forEach(Inbox::onRoom))::request);
+		// A fast publisher would outrun its history while the reorder buffers wait for a
+		// timer.
+		this.waiting = new FairQueue(budget, new CoalescingTask(scheduler::execute,
+				() -> this.reorderBuffers.values().forEach(ReorderBuffer::onRoom))::request);
 		this.maxQueued = maxQueued;
 		this.audience = audience;
 		this.sinceNanos = scheduler.nanoTime();
@@ -137,19 +138,19 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	void stopped() {
-		this.inboxes.values().forEach(Inbox::close);
-		this.inboxes.clear();
+		this.reorderBuffers.values().forEach(ReorderBuffer::close);
+		this.reorderBuffers.clear();
 	}
 
 	/**
-	 * Returns the inbox for the current instance of a member.
+	 * Returns the reorder buffer for the current instance of a member.
 	 * @param sentNanos a recent time by the member's clock
 	 */
-	Inbox inboxOf(Member publisher, long sentNanos) {
-		Inbox inbox = this.inboxes.computeIfAbsent(Source.of(publisher),
-				(absent) -> new Inbox(this, this.scheduler, this.messenger, publisher));
-		inbox.open(sentNanos - (this.scheduler.nanoTime() - this.sinceNanos));
-		return inbox;
+	ReorderBuffer reorderBufferOf(Member publisher, long sentNanos) {
+		ReorderBuffer reorderBuffer = this.reorderBuffers.computeIfAbsent(Source.of(publisher),
+				(absent) -> new ReorderBuffer(this, this.scheduler, this.messenger, publisher));
+		reorderBuffer.open(sentNanos - (this.scheduler.nanoTime() - this.sinceNanos));
+		return reorderBuffer;
 	}
 
 	/**
@@ -157,15 +158,15 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * node because even the last was published before it listened.
 	 */
 	boolean hasAll(Source publisher, long nextNumber, long lastNanos) {
-		Inbox inbox = this.inboxes.get(publisher);
-		return lastNanos - this.sinceNanos < 0 || (inbox != null && inbox.isComplete(nextNumber));
+		ReorderBuffer reorderBuffer = this.reorderBuffers.get(publisher);
+		return lastNanos - this.sinceNanos < 0 || (reorderBuffer != null && reorderBuffer.isComplete(nextNumber));
 	}
 
-	/** Passes an answer of a publisher to its inbox, if that is open. */
-	void onAnswer(Member publisher, int startId, Consumer<Inbox> answer) {
-		Inbox inbox = this.inboxes.get(new Source(publisher.id(), startId));
-		if (inbox != null && !inbox.isClosed()) {
-			answer.accept(inbox);
+	/** Passes an answer of a publisher to its reorder buffer, if that is open. */
+	void onAnswer(Member publisher, int startId, Consumer<ReorderBuffer> answer) {
+		ReorderBuffer reorderBuffer = this.reorderBuffers.get(new Source(publisher.id(), startId));
+		if (reorderBuffer != null && !reorderBuffer.isClosed()) {
+			answer.accept(reorderBuffer);
 		}
 	}
 
@@ -177,12 +178,12 @@ final class TopicChannel extends ListenerQueue<Object> {
 		this.lastDirect.computeIfPresent(publisher.id(),
 				(id, last) -> (last.startId != publisher.startId()) ? last : null);
 		Source source = Source.of(publisher);
-		Inbox inbox = this.inboxes.get(source);
-		if (inbox != null) {
-			inbox.onPublisherEnded();
+		ReorderBuffer reorderBuffer = this.reorderBuffers.get(source);
+		if (reorderBuffer != null) {
+			reorderBuffer.onPublisherEnded();
 			this.scheduler.schedule(History.MAX_AGE_NANOS, () -> {
-				if (inbox.isClosed()) {
-					this.inboxes.remove(source, inbox);
+				if (reorderBuffer.isClosed()) {
+					this.reorderBuffers.remove(source, reorderBuffer);
 				}
 			});
 		}
@@ -192,13 +193,16 @@ final class TopicChannel extends ListenerQueue<Object> {
 		return this.waiting.hasRoom(publisher);
 	}
 
-	/** A message that the inboxes drop has to be fetched, while its publisher has it. */
-	boolean hasRoomInInboxes() {
-		return this.inboxBytes < this.budget.freeBytes();
+	/**
+	 * A message that the reorder buffers drop has to be fetched, while its publisher has
+	 * it.
+	 */
+	boolean hasRoomToReorder() {
+		return this.reorderBytes < this.budget.freeBytes();
 	}
 
-	void countInInboxes(int bytes) {
-		this.inboxBytes += bytes;
+	void countInReorderBuffers(int bytes) {
+		this.reorderBytes += bytes;
 		this.budget.count(bytes);
 	}
 
@@ -294,7 +298,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	/** Reports that a member is gone, after all that has arrived from it. */
 	void reportGone(Member publisher) {
-		onAnswer(publisher, publisher.startId(), Inbox::flush);
+		onAnswer(publisher, publisher.startId(), ReorderBuffer::flush);
 		report(MessagesMissed.Cause.GONE, publisher);
 	}
 

@@ -26,7 +26,7 @@ import io.gossip.spi.ValueStore;
  * only if that is still as it was read (compare-and-set), so no lock outlasts a
  * statement.
  */
-final class ValueTable implements ValueStore {
+final class JdbcValueStore implements ValueStore {
 
 	private static final int MAX_ATTEMPTS = 10;
 
@@ -38,8 +38,8 @@ final class ValueTable implements ValueStore {
 
 	private final boolean initializeSchema;
 
-	ValueTable(DataSource dataSource, String cluster, boolean initializeSchema) {
-		this.table = new JdbcTable(dataSource, ValueTable.class, "gossip_values", "cluster_name, id");
+	JdbcValueStore(DataSource dataSource, String cluster, boolean initializeSchema) {
+		this.table = new JdbcTable(dataSource, JdbcValueStore.class, "gossip_values", "cluster_name, id");
 		this.cluster = cluster;
 		this.initializeSchema = initializeSchema;
 	}

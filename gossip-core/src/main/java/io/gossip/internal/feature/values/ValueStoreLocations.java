@@ -14,7 +14,7 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.config.ValueStorage;
-import io.gossip.internal.feature.values.Takeover.Rule;
+import io.gossip.internal.feature.values.MigratingValueStore.Rule;
 import io.gossip.internal.state.StateFile;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * @param environment what tells two environments of a service on one host apart
  * @param isHomeLasting false in a container, whose file system is discarded with it
  */
-public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDirectory, @Nullable Path home,
+public record ValueStoreLocations(@Nullable ValueStore database, @Nullable Path stateDirectory, @Nullable Path home,
 		String environment, boolean isHomeLasting) {
 
-	public static final ValueSites NONE = new ValueSites(null, null, null, "", true);
+	public static final ValueStoreLocations NONE = new ValueStoreLocations(null, null, null, "", true);
 
 	private static final List<String> TEMPORARY = List.of("overlay", "fuse.fuse-overlayfs", "tmpfs", "ramfs");
 
@@ -106,17 +106,18 @@ public record ValueSites(@Nullable ValueStore database, @Nullable Path stateDire
 				.ifPresent((name) -> inDirectory.add(new ValueFile(
 						new StateFile(Objects.requireNonNull(this.stateDirectory), cluster, name).values(),
 						StoreKind.SHARED_FILE, warnings)));
-			stores.put(StoreKind.SHARED_FILE, Takeover.of(inDirectory.getFirst(),
+			stores.put(StoreKind.SHARED_FILE, MigratingValueStore.of(inDirectory.getFirst(),
 					inDirectory.subList(1, inDirectory.size()), Rule.ADOPT, warnings));
 		}
 		boolean isHomeOutdated = inHome.stream().anyMatch(ValueFile::exists)
 				&& inDirectory.stream().anyMatch(ValueFile::mayHaveValues);
 		Rule rule = isHomeOutdated ? Rule.IGNORE : Rule.IF_EMPTY;
 		if (storage == ValueStorage.JDBC && this.database != null) {
-			stores.put(StoreKind.DATABASE, Takeover.of(this.database, inHome, rule, warnings));
+			stores.put(StoreKind.DATABASE, MigratingValueStore.of(this.database, inHome, rule, warnings));
 		}
 		else if (this.stateDirectory != null) {
-			stores.computeIfPresent(StoreKind.SHARED_FILE, (kind, store) -> Takeover.of(store, inHome, rule, warnings));
+			stores.computeIfPresent(StoreKind.SHARED_FILE,
+					(kind, store) -> MigratingValueStore.of(store, inHome, rule, warnings));
 		}
 		else if (home != null) {
 			stores.put(StoreKind.HOME_FILE, home.asStore());

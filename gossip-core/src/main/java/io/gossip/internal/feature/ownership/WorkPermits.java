@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * permits them. One lock covers both, so that a new assignment either prevents a piece of
  * work or reports it as busy. Any thread may call the methods.
  */
-public final class RunningWork {
+public final class WorkPermits {
 
 	/** Longer than the triggers of one schedule are apart on different instances. */
 	static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -43,7 +43,7 @@ public final class RunningWork {
 
 	private volatile @Nullable Coordinator coordinator;
 
-	RunningWork(Scheduler scheduler) {
+	WorkPermits(Scheduler scheduler) {
 		this.scheduler = scheduler;
 	}
 
@@ -51,7 +51,7 @@ public final class RunningWork {
 		this.coordinator = current;
 	}
 
-	/** Returns the coordinator of the latest run, or null before the first. */
+	/** Returns the coordinator of the latest running node, or null before the first. */
 	@Nullable Coordinator coordinator() {
 		return this.coordinator;
 	}
@@ -179,7 +179,9 @@ public final class RunningWork {
 		}
 	}
 
-	/** Agrees on the assignment with the other instances during one run of the node. */
+	/**
+	 * Agrees on the assignment with the other instances, for as long as the node runs.
+	 */
 	interface Coordinator {
 
 		boolean isMember();
@@ -266,11 +268,11 @@ public final class RunningWork {
 
 		/** An interrupt blocks while it closes a channel, which may wait for the disk. */
 		private void interruptSoon() {
-			RunningWork.this.scheduler.executeInBackground(() -> {
+			WorkPermits.this.scheduler.executeInBackground(() -> {
 				synchronized (this.interrupting) {
 					Thread current = this.thread;
 					if (current != null) {
-						RunningWork.this.scheduler.interrupt(current);
+						WorkPermits.this.scheduler.interrupt(current);
 					}
 				}
 			});
@@ -285,7 +287,7 @@ public final class RunningWork {
 		 * Returns whether this node has owned the key without a break since the start.
 		 */
 		boolean isPermitted() {
-			synchronized (RunningWork.this) {
+			synchronized (WorkPermits.this) {
 				Assignment current = assignment();
 				return current != null && current.term() == this.begunUnder.term()
 						&& current.self().startId() == this.begunUnder.self().startId() && owns(this.key);
@@ -294,8 +296,8 @@ public final class RunningWork {
 
 		@Override
 		public void end() {
-			synchronized (RunningWork.this) {
-				RunningWork.this.items.remove(this);
+			synchronized (WorkPermits.this) {
+				WorkPermits.this.items.remove(this);
 				if (!this.isListener && !this.key.isJob()) {
 					remember(this.key);
 				}

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The records of jobs that this node keeps, for its own service and as a backup of
  * others. Only the node thread changes them, and any thread may read them.
  */
-public final class JobMemory {
+public final class JobRecordTable {
 
 	/** A record is forgotten this long after its job was due, because nobody runs it. */
 	static final Duration RETENTION = Duration.ofDays(30);
@@ -61,7 +61,7 @@ public final class JobMemory {
 
 	private long sweptNanos;
 
-	public JobMemory(String ownService, Predicate<String> isDeclared, Scheduler scheduler, Warnings warnings,
+	public JobRecordTable(String ownService, Predicate<String> isDeclared, Scheduler scheduler, Warnings warnings,
 			Storage storage) {
 		this.ownService = ownService;
 		this.isDeclared = isDeclared;

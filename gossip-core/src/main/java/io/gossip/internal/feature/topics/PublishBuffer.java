@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * ones. Messages that wait for that thread anyway share a batch, and none waits for a
  * batch to fill. Any thread may call the methods, unless noted.
  */
-final class Outlet {
+final class PublishBuffer {
 
 	/** With its headers, a batch fits the smallest frame that a node may allow. */
 	private static final int MAX_BATCH_BYTES = 20 * 1024;
@@ -32,7 +32,7 @@ final class Outlet {
 
 	private final Runnable membershipCheck;
 
-	private final BiConsumer<Outlet, Batch> publisher;
+	private final BiConsumer<PublishBuffer, Batch> publisher;
 
 	/** The batches whose tasks have yet to run, the oldest first. */
 	private final Deque<Batch> waiting = new ArrayDeque<>();
@@ -46,12 +46,12 @@ final class Outlet {
 	private int roomBytes = -1;
 
 	/**
-	 * Creates an outlet without credit.
+	 * Creates a buffer without credit.
 	 * @param membershipCheck throws an {@link IllegalStateException} if the node is no
 	 * member
 	 * @param publisher gets each batch that has passed that check, on the node thread
 	 */
-	Outlet(Scheduler scheduler, Runnable membershipCheck, BiConsumer<Outlet, Batch> publisher) {
+	PublishBuffer(Scheduler scheduler, Runnable membershipCheck, BiConsumer<PublishBuffer, Batch> publisher) {
 		this.bursts = BurstDetector.ofAllThreads(scheduler::nanoTime);
 		this.scheduler = scheduler;
 		this.membershipCheck = membershipCheck;
@@ -75,8 +75,8 @@ final class Outlet {
 	 * @param result completes on the node thread when the message is published. Without
 	 * one, the message needs credit.
 	 * @param onDelay given for the result of a burst, and run if that has to wait for a
-	 * subscriber. The {@link Pace} completes such a result if other messages wait here. A
-	 * caller that waits for each stage is slow enough.
+	 * subscriber. The {@link FlowController} completes such a result if other messages
+	 * wait here. A caller that waits for each stage is slow enough.
 	 * @return false if the credit is lacking, or the node thread has ended
 	 */
 	synchronized boolean add(byte[] payload, @Nullable CompletableFuture<Void> result, @Nullable Runnable onDelay) {
@@ -171,7 +171,7 @@ final class Outlet {
 
 		final List<byte[]> payloads = new ArrayList<>();
 
-		/** Those of the payloads that this node's listeners get too. */
+		/** The payloads that this node's listeners get too. */
 		final List<byte[]> toAll = new ArrayList<>();
 
 		final List<CompletableFuture<Void>> burstResults = new ArrayList<>();

@@ -13,17 +13,17 @@ import io.gossip.spi.ValueLoading.UnreadTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when one run has the cluster's values. That needs the join and, unless a
- * {@link StandIn} has sent them, a read of the table in which they are saved. Only the
- * node thread calls the methods, unless noted.
+ * Decides when one running node has the cluster's values. That needs the join and, unless
+ * a {@link PeerValuesFallback} has sent them, a read of the table in which they are
+ * saved. Only the node thread calls the methods, unless noted.
  */
-public final class ValueArrival {
+public final class InitialValuesLoader {
 
 	private final Node node;
 
-	private final SavedValues saved;
+	private final ValuePersistence persistence;
 
-	private final StandIn standIn;
+	private final PeerValuesFallback peerFallback;
 
 	private final CompletableFuture<Void> known = new CompletableFuture<>();
 
@@ -45,10 +45,10 @@ public final class ValueArrival {
 
 	private volatile boolean isTableReplaced;
 
-	public ValueArrival(Node node, SavedValues saved, Scheduler scheduler) {
+	public InitialValuesLoader(Node node, ValuePersistence persistence, Scheduler scheduler) {
 		this.node = node;
-		this.saved = saved;
-		this.standIn = new StandIn(node, scheduler, this::review);
+		this.persistence = persistence;
+		this.peerFallback = new PeerValuesFallback(node, scheduler, this::review);
 	}
 
 	/** Notes that the first read has failed. The starting thread calls this method. */
@@ -65,11 +65,11 @@ public final class ValueArrival {
 
 	/** Follows a step of the engine. This runs for every packet. */
 	public void review() {
-		ValueSaver table = this.saved.table();
+		ValueSaver table = this.persistence.table();
 		if (!this.isTableRead && table != null && table.isRead()) {
 			this.isTableRead = true;
 		}
-		if (this.isTableUnread && (this.isTableRead || this.standIn.find())) {
+		if (this.isTableUnread && (this.isTableRead || this.peerFallback.find())) {
 			this.isTableReplaced = !this.isTableRead;
 			this.isTableUnread = false;
 			this.node.publishMetadata();
@@ -115,7 +115,7 @@ public final class ValueArrival {
 
 	/** Returns why the table is unread, or null. Any thread may call this method. */
 	public @Nullable UnreadTable unreadTable() {
-		ValueSaver table = this.saved.table();
+		ValueSaver table = this.persistence.table();
 		return (table != null && !this.isTableRead)
 				? new UnreadTable(table.problem(), table.refusals() > 0, this.isTableReplaced) : null;
 	}
@@ -125,7 +125,7 @@ public final class ValueArrival {
 	 * @return completes when that read has ended, with the reason if it has failed
 	 */
 	public CompletableFuture<Optional<String>> retry() {
-		ValueSaver table = this.saved.table();
+		ValueSaver table = this.persistence.table();
 		return (table != null && !table.isRead()) ? table.saveNow()
 				: CompletableFuture.completedFuture(Optional.empty());
 	}
@@ -134,13 +134,13 @@ public final class ValueArrival {
 		return this.isAwaited;
 	}
 
-	/** Ends all waits, because the values have arrived or the run is over. */
+	/** Ends all waits, because the values have arrived or the node has halted. */
 	public void close() {
 		List.of(this.joined, this.answered, this.known).forEach((wait) -> wait.complete(null));
 	}
 
-	/** What the arrival of the values needs from a run. */
-	public interface Node extends SavedValues.Node {
+	/** What the loader needs from a running node. */
+	public interface Node extends ValuePersistence.Node {
 
 		NodePhase phase();
 
@@ -153,7 +153,7 @@ public final class ValueArrival {
 		boolean hasValuesOf(NodeId member);
 
 		/**
-		 * Publishes the metadata again, because {@link ValueArrival#describe} has
+		 * Publishes the metadata again, because {@link InitialValuesLoader#describe} has
 		 * changed.
 		 */
 		void publishMetadata();

@@ -14,7 +14,7 @@ import io.gossip.internal.support.Scheduler;
  * Tells the members that they have seen the last message of this node, so that they need
  * not report any as missed when it leaves. Only the node thread calls the methods.
  */
-final class Farewell {
+final class LeaveHandshake {
 
 	/**
 	 * A node leaves no sooner than this after its last message. A member that has joined
@@ -33,15 +33,15 @@ final class Farewell {
 
 	private final Collection<Feed> feeds;
 
-	private final Summaries summaries;
+	private final AckTracker acks;
 
 	private boolean isNoticeDue;
 
-	Farewell(Scheduler scheduler, Messenger messenger, Collection<Feed> feeds, Summaries summaries) {
+	LeaveHandshake(Scheduler scheduler, Messenger messenger, Collection<Feed> feeds, AckTracker acks) {
 		this.scheduler = scheduler;
 		this.messenger = messenger;
 		this.feeds = feeds;
-		this.summaries = summaries;
+		this.acks = acks;
 	}
 
 	/**
@@ -50,23 +50,23 @@ final class Farewell {
 	 * @param audiences those who are told directly even then
 	 */
 	void begin(int maxDirect, Stream<Member> audiences) {
-		this.summaries.end();
+		this.acks.end();
 		ClusterView view = this.messenger.view();
 		this.isNoticeDue = view.size() > maxDirect + 1;
 		(this.isNoticeDue ? audiences : view.members().stream())
 			.filter((member) -> !member.equals(this.messenger.self()))
-			.forEach((member) -> this.summaries.expectFrom(member, 0));
+			.forEach((member) -> this.acks.expectFrom(member, 0));
 		sendSummaries();
 	}
 
 	/** Without the last summary, a newcomer would report the leave as a loss. */
 	void onJoined(Member member) {
-		this.summaries.expectFrom(member, 0);
-		this.summaries.send(member);
+		this.acks.expectFrom(member, 0);
+		this.acks.send(member);
 	}
 
 	private void sendSummaries() {
-		this.summaries.sendAll();
+		this.acks.sendAll();
 		finishIfConfirmed();
 		this.scheduler.schedule(TICK_NANOS, this::repeat);
 	}
@@ -95,7 +95,7 @@ final class Farewell {
 		}
 		this.isNoticeDue = false;
 		byte[] notice = new LeaveNotice(this.feeds.stream()
-			.map((feed) -> new LeaveNotice.Entry(feed.channel.name().hashCode(), feed.history.next(),
+			.map((feed) -> new LeaveNotice.Entry(feed.topicReceiver.name().hashCode(), feed.history.next(),
 					feed.publishedNanos))
 			.toList()).encode(nowNanos);
 		if (Feed.fitsBroadcast(LeaveNotice.TOPIC, notice)) {
@@ -105,7 +105,7 @@ final class Farewell {
 
 	void finishIfConfirmed() {
 		long nowNanos = this.scheduler.nanoTime();
-		if (this.summaries.isLast() && !this.isNoticeDue && this.summaries.unconfirmed() == 0
+		if (this.acks.isLast() && !this.isNoticeDue && this.acks.unconfirmed() == 0
 				&& this.feeds.stream().allMatch((feed) -> nowNanos - feed.publishedNanos >= QUIET_NANOS)) {
 			this.finished.complete(null);
 		}

@@ -9,30 +9,30 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class TopicChannelTests {
+class TopicReceiverTests {
 
 	private final VirtualTime time = new VirtualTime();
 
 	private final Scheduler scheduler = this.time.newScheduler();
 
-	private final TopicChannel channel = new TopicChannel("prices", this.scheduler,
+	private final TopicReceiver topicReceiver = new TopicReceiver("prices", this.scheduler,
 			new Callbacks(this.scheduler, new Warnings(() -> 0, () -> "node")), null, new MessageBudget(), 16,
 			(member) -> true);
 
 	private boolean accepts(int startId, long number) {
-		return this.channel.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),
+		return this.topicReceiver.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),
 				new Envelope(Envelope.Kind.DIRECT, startId, number, 0, new byte[0])) == null;
 	}
 
 	@Test
 	void theBytesThatAListenerHasTakenMakeRoomAgain() {
-		this.channel.subscribe((message) -> {
+		this.topicReceiver.subscribe((message) -> {
 		});
 		Member publisher = Member.of("orders-1", "10.0.0.7:7946");
-		this.channel.deliver(publisher, new byte[2 << 20]);
-		assertThat(this.channel.hasRoom(publisher)).isFalse();
+		this.topicReceiver.deliver(publisher, new byte[2 << 20]);
+		assertThat(this.topicReceiver.hasRoom(publisher)).isFalse();
 		this.time.runDue();
-		assertThat(this.channel.hasRoom(publisher)).isTrue();
+		assertThat(this.topicReceiver.hasRoom(publisher)).isTrue();
 	}
 
 	@Test

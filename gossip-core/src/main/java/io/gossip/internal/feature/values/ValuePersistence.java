@@ -27,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the cluster values of one run, with a {@link ValueSaver} for each store. Only the
- * node thread calls the methods, unless noted.
+ * Saves the cluster values of one running node, with a {@link ValueSaver} for each store.
+ * Only the node thread calls the methods, unless noted.
  */
-public final class SavedValues {
+public final class ValuePersistence {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
@@ -79,7 +79,7 @@ public final class SavedValues {
 
 	private volatile CompletableFuture<?> closed = CompletableFuture.completedFuture(null);
 
-	/** The values of the engine, or null until the run is open. */
+	/** The values of the engine, or null until the node has opened. */
 	private @Nullable Values values;
 
 	/** Whether the last save has more to do than to compare. */
@@ -89,15 +89,15 @@ public final class SavedValues {
 
 	private boolean hasWritten;
 
-	public SavedValues(ValueSites sites, GossipConfig config, Node node, Scheduler scheduler, Warnings warnings,
-			Counters counters, BooleanSupplier isAwaited) {
+	public ValuePersistence(ValueStoreLocations locations, GossipConfig config, Node node, Scheduler scheduler,
+			Warnings warnings, Counters counters, BooleanSupplier isAwaited) {
 		this.node = node;
 		this.scheduler = scheduler;
 		this.warnings = warnings;
 		this.counters = counters;
-		this.isLasting = sites.isHomeLasting() || !sites.isLocal(config);
+		this.isLasting = locations.isHomeLasting() || !locations.isLocal(config);
 		Policy policy = new Policy();
-		sites.open(config, warnings)
+		locations.open(config, warnings)
 			.forEach((kind, store) -> this.savers
 				.add(new ValueSaver(kind, new ValueExchange(store, scheduler, warnings), policy)));
 		this.database = this.savers.stream().filter((saver) -> saver.kind == StoreKind.DATABASE).findAny().orElse(null);
@@ -165,12 +165,12 @@ public final class SavedValues {
 	}
 
 	/** Returns whether there is a store for the last runs of jobs. */
-	public boolean keepsRuns() {
+	public boolean keepsJobRuns() {
 		return this.savers.stream().anyMatch((saver) -> saver.kind != StoreKind.HOME_FILE);
 	}
 
 	/** Saves the last run of a job at once, except in a store that refuses anyway. */
-	public CompletableFuture<Void> saveRun() {
+	public CompletableFuture<Void> saveJobRun() {
 		return CompletableFuture.allOf(this.savers.stream()
 			.filter((saver) -> saver.refusals() == 0)
 			.map(ValueSaver::saveNow)
@@ -250,7 +250,7 @@ public final class SavedValues {
 		this.closed = CompletableFuture.completedFuture(null);
 	}
 
-	/** What the saved values need from a run. */
+	/** What the persistence needs from a running node. */
 	public interface Node {
 
 		Member self();
@@ -271,7 +271,7 @@ public final class SavedValues {
 
 		@Override
 		public Values values() {
-			return Objects.requireNonNull(SavedValues.this.values, "the run is open");
+			return Objects.requireNonNull(ValuePersistence.this.values, "the run is open");
 		}
 
 		@Override
@@ -287,25 +287,26 @@ public final class SavedValues {
 
 		@Override
 		public void restore(List<byte[]> entries) {
-			SavedValues.this.node.restoreValues(entries);
+			ValuePersistence.this.node.restoreValues(entries);
 		}
 
 		@Override
 		public void report(ValueSaver saver, @Nullable String problem) {
 			String text = (problem != null) ? describe(saver, problem) : null;
 			if (text == null) {
-				SavedValues.this.warnings.clear(Warning.VALUES_NOT_SAVED, saver.toString());
+				ValuePersistence.this.warnings.clear(Warning.VALUES_NOT_SAVED, saver.toString());
 				return;
 			}
-			SavedValues.this.warnings.raise(Warning.VALUES_NOT_SAVED, saver.toString(), text);
+			ValuePersistence.this.warnings.raise(Warning.VALUES_NOT_SAVED, saver.toString(), text);
 			if (saver.kind == StoreKind.SHARED_FILE) {
-				SavedValues.this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
+				ValuePersistence.this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
 			}
 		}
 
 		/** Returns the warning about a problem, or null if nothing is at stake. */
 		private @Nullable String describe(ValueSaver saver, String problem) {
-			if (!saver.isRead() && (saver.kind != StoreKind.DATABASE || SavedValues.this.isAwaited.getAsBoolean())) {
+			if (!saver.isRead()
+					&& (saver.kind != StoreKind.DATABASE || ValuePersistence.this.isAwaited.getAsBoolean())) {
 				return "This node cannot read the cluster values from " + saver + ": " + problem
 						+ ". Until it can, it has only those that other members know, and changes are unsaved.";
 			}

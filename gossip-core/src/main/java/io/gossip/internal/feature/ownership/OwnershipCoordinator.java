@@ -23,11 +23,11 @@ import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.NodeListener;
 import io.gossip.internal.feature.jobs.JobHost;
-import io.gossip.internal.feature.jobs.JobMemory;
 import io.gossip.internal.feature.jobs.JobPause;
 import io.gossip.internal.feature.jobs.JobRecord;
+import io.gossip.internal.feature.jobs.JobRecordTable;
 import io.gossip.internal.feature.jobs.JobRequest;
 import io.gossip.internal.feature.jobs.JobRunner;
 import io.gossip.internal.feature.jobs.SavedRuns;
@@ -37,13 +37,13 @@ import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ownership during one run of a node. Whatever has happened, {@link #update} derives
+ * Ownership on one running node. Whatever has happened, {@link #update} derives
  * everything again: whether this node is a candidate, which keys it is granted, what it
  * tells its peers, and which jobs are due. An application that uses neither ownership nor
  * jobs only answers, and runs no timer. Only the node thread calls the methods, unless
  * noted.
  */
-public final class OwnershipRun implements RunningWork.Coordinator, JobHost, RunListener {
+public final class OwnershipCoordinator implements WorkPermits.Coordinator, JobHost, NodeListener {
 
 	/** The name of ownership's messages among those of the protocol. */
 	public static final String TOPIC = "ownership";
@@ -57,7 +57,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 
 	private final Scheduler scheduler;
 
-	private final RunningWork work;
+	private final WorkPermits permits;
 
 	private final OwnershipNode node;
 
@@ -65,7 +65,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 
 	private final boolean isEnabled;
 
-	private final JobMemory memory;
+	private final JobRecordTable recordTable;
 
 	private final SavedRuns savedRuns;
 
@@ -107,7 +107,9 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	/** Completes when this node has the cluster values. It is null without jobs. */
 	private @Nullable CompletableFuture<Void> values;
 
-	/** See {@link Statement#isFirstUse()}. It ends when the peers have confirmed it. */
+	/**
+	 * See {@link OwnershipState#isFirstUse()}. It ends when the peers have confirmed it.
+	 */
 	private boolean isFirstUse;
 
 	private @Nullable Subscription timer;
@@ -119,20 +121,20 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	 * @param isFindable whether other nodes can have this node's address among their
 	 * seeds
 	 */
-	public OwnershipRun(OwnershipContext context, OwnershipNode node, boolean isFindable) {
+	public OwnershipCoordinator(OwnershipContext context, OwnershipNode node, boolean isFindable) {
 		GossipConfig config = context.config();
 		this.context = context;
 		this.scheduler = context.scheduler();
-		this.work = context.work();
+		this.permits = context.permits();
 		this.node = node;
 		this.service = Objects.requireNonNull(Names.normalizeService(config.find(Settings.SERVICE).orElse("")));
 		this.isEnabled = config.get(Settings.OWNERSHIP_ENABLED);
-		this.memory = new JobMemory(this.service, context.jobs().names()::contains, this.scheduler, context.warnings(),
-				node);
+		this.recordTable = new JobRecordTable(this.service, context.jobs().names()::contains, this.scheduler,
+				context.warnings(), node);
 		this.savedRuns = new SavedRuns(context.overview(), this, node, context.warnings());
 		this.channel = new ReportChannel(node);
-		this.backups = new JobRecordBackups(this.scheduler, node, this.channel, this.memory, this::isMember);
-		this.peers = new Peers(node, this.channel, this.memory, this.service, config);
+		this.backups = new JobRecordBackups(this.scheduler, node, this.channel, this.recordTable, this::isMember);
+		this.peers = new Peers(node, this.channel, this.recordTable, this.service, config);
 		this.eligibility = new OwnershipEligibility(this.scheduler, node, this.peers, context.warnings(), config,
 				isFindable);
 		this.runner = new JobRunner(context.jobs(), this, this.scheduler, context.warnings(), context.counters());
@@ -143,20 +145,21 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	}
 
 	/**
-	 * Begins the run.
+	 * Begins to coordinate.
 	 * @param saved the records of jobs from the state directory, which may be outdated
-	 * @param remembered those of the previous run
+	 * @param remembered those of the previous running node
 	 */
 	public void start(List<byte[]> saved, List<byte[]> remembered) {
-		this.work.attach(this);
+		this.permits.attach(this);
 		this.role = findRole();
-		this.memory.restore(saved, (service, record) -> this.savedRuns.admit(record, service.equals(this.service)));
-		this.memory.restore(remembered, (_, _) -> true);
+		this.recordTable.restore(saved,
+				(service, record) -> this.savedRuns.admit(record, service.equals(this.service)));
+		this.recordTable.restore(remembered, (_, _) -> true);
 	}
 
-	/** Returns the records of jobs, for the next run. */
+	/** Returns the records of jobs, for the next running node. */
 	public List<byte[]> exportJobs() {
-		return this.memory.export();
+		return this.recordTable.export();
 	}
 
 	/** Adds what the other members must know to the metadata. Any thread may call it. */
@@ -192,7 +195,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 		}
 		else if (this.isMember) {
 			this.isMember = false;
-			this.work.assign(null, 0);
+			this.permits.assign(null, 0);
 			this.context.keys().announce((key) -> true);
 			updateSoon();
 		}
@@ -237,7 +240,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 			return;
 		}
 		OwnershipReport report = delivery.report();
-		report.records().forEach((record) -> this.memory.merge(report.service(), record));
+		report.records().forEach((record) -> this.recordTable.merge(report.service(), record));
 		if (report.service().equals(this.service) && !report.isCopy()) {
 			this.peers.onReport(this.scheduler.nanoTime(), delivery);
 		}
@@ -290,14 +293,14 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 		long respectedVersion = this.peers.respectedVersion(nowNanos);
 		Set<Key> respected = new TreeSet<>(this.claimed.keySet());
 		respected.removeIf((scope) -> this.claimed.getOrDefault(scope, 0L) > respectedVersion);
-		Assignment previous = this.work.assignment();
+		Assignment previous = this.permits.assignment();
 		Assignment next = new Assignment(this.node.self(), state, this.eligibility.term(), this.scopes, this.delayed,
 				respected, this.peers.rivals());
 		if (this.isFirstUse && respected.contains(Key.UNDECLARED)) {
 			this.isFirstUse = false;
-			next.rivals().forEach((rival) -> this.context.keys().skipOnce(rival.statement().busy()));
+			next.rivals().forEach((rival) -> this.context.keys().skipOnce(rival.ownershipState().busy()));
 		}
-		boolean hadExpired = this.work.assign(next, this.eligibility.expiryNanos());
+		boolean hadExpired = this.permits.assign(next, this.eligibility.expiryNanos());
 		if (previous == null || previous.term() != next.term() || hadExpired) {
 			this.context.keys().announce((key) -> true);
 		}
@@ -339,10 +342,10 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 
 	private void report(long nowNanos) {
 		OwnershipEligibility.State state = this.eligibility.state();
-		Statement own = new Statement(state.isEstablished(), state == OwnershipEligibility.State.ELIGIBLE,
-				this.isFirstUse, this.scopes, this.delayed, this.work.busy(), Set.of(),
+		OwnershipState own = new OwnershipState(state.isEstablished(), state == OwnershipEligibility.State.ELIGIBLE,
+				this.isFirstUse, this.scopes, this.delayed, this.permits.busy(), Set.of(),
 				this.context.overview().pauses().terms(this.scopes.stream().filter(Key::isJob).map(Key::name)));
-		this.peers.report(nowNanos, own, takesPart(), this.work::recent);
+		this.peers.report(nowNanos, own, takesPart(), this.permits::recent);
 	}
 
 	private boolean takesPart() {
@@ -369,7 +372,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 		this.timer = this.scheduler.schedule(delayNanos, () -> {
 			this.timer = null;
 			update();
-			Assignment current = this.work.assignment();
+			Assignment current = this.permits.assignment();
 			if (this.isMember && current != null) {
 				this.monitor.check(current, this.drain.hasBegun());
 			}
@@ -397,7 +400,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	@Override
 	public CompletableFuture<Void> whenDecided(Duration timeout) {
 		return when(() -> switch (this.eligibility.state()) {
-			case ELIGIBLE -> Objects.requireNonNull(this.work.assignment()).respected().contains(Key.UNDECLARED);
+			case ELIGIBLE -> Objects.requireNonNull(this.permits.assignment()).respected().contains(Key.UNDECLARED);
 			case SETTLING ->
 				this.scheduler.nanoTime() - this.eligibility.settledNanos() < 0 && this.peers.areUpToDate();
 			case UNUSED, NO_QUORUM, CONFIRMING -> false;
@@ -413,7 +416,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	}
 
 	/**
-	 * Gives up all keys for the rest of the run.
+	 * Gives up all keys until the node starts again.
 	 * @param timeout how long to wait for jobs and listeners; only the first call's
 	 * counts
 	 * @param alwaysAnnounces whether to tell the others to stop calling this node even if
@@ -426,7 +429,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 			this.runner.onStopRequested();
 		}
 		update();
-		if (alwaysAnnounces || !this.work.items().isEmpty()) {
+		if (alwaysAnnounces || !this.permits.items().isEmpty()) {
 			this.isDrainAnnounced = true;
 			this.node.publishMetadata();
 		}
@@ -441,17 +444,17 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 
 	@Override
 	public boolean owns(String job) {
-		return this.work.owns(Key.ofJob(job));
+		return this.permits.owns(Key.ofJob(job));
 	}
 
 	@Override
 	public boolean isRunning(String job) {
-		return this.work.isRunning(Key.ofJob(job));
+		return this.permits.isRunning(Key.ofJob(job));
 	}
 
 	@Override
 	public @Nullable Permit tryBegin(String job) {
-		return this.work.tryBegin(Key.ofJob(job));
+		return this.permits.tryBegin(Key.ofJob(job));
 	}
 
 	@Override
@@ -467,7 +470,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	/** Any thread may call this method. */
 	@Override
 	public @Nullable JobRecord recordOf(String id) {
-		return this.memory.find(this.service, id);
+		return this.recordTable.find(this.service, id);
 	}
 
 	@Override
@@ -483,7 +486,7 @@ public final class OwnershipRun implements RunningWork.Coordinator, JobHost, Run
 	@Override
 	public CompletableFuture<Void> writeDurably(JobRecord record, Duration timeout) {
 		long version = this.peers.write(record);
-		CompletableFuture<Void> saved = CompletableFuture.allOf(this.memory.saved(), this.savedRuns.save(record));
+		CompletableFuture<Void> saved = CompletableFuture.allOf(this.recordTable.saved(), this.savedRuns.save(record));
 		var _ = saved.thenRun(this::updateSoon);
 		return when(() -> saved.isDone() && this.peers.haveReceived(version), timeout);
 	}
