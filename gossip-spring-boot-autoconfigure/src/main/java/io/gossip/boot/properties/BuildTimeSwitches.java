@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.gossip.Internal;
-import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.config.InvalidSettingException;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;

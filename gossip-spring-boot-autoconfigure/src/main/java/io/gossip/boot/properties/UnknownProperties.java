@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.gossip.Internal;
-import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;

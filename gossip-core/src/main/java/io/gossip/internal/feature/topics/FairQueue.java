@@ -143,7 +143,7 @@ final class FairQueue {
 	}
 
 	private static long costOf(Object event) {
-		return History.ENTRY_BYTES + ((event instanceof GossipMessage message) ? message.size() : 0);
+		return History.ENTRY_BYTES + ((event instanceof GossipMessage message) ? message.size() : 0L);
 	}
 
 	private static final class Backlog {
