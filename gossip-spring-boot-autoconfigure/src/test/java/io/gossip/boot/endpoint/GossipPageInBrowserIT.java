@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.Member;
@@ -111,6 +112,28 @@ class GossipPageInBrowserIT {
 				browser.await("#headline.alive h2", "All 3 members healthy since this node started");
 			}
 			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
+	void linksLeadToTheEndpointsOfMembersWithOtherPathsAndAManagementPort() {
+		try (ConfigurableApplicationContext plain = TestNode.web(Web.class, "--gossip.node.name=plain");
+				ConfigurableApplicationContext shop = TestNode.web(Web.class, TestNode.seed(plain),
+						"--gossip.node.name=shop", "--server.servlet.context-path=/shop");
+				ConfigurableApplicationContext managed = TestNode.web(Web.class, TestNode.seed(plain),
+						"--gossip.node.name=managed", "--management.server.port=0",
+						"--management.server.address=127.0.0.1", "--management.server.base-path=/admin")) {
+			TestNode.awaitAlive(shop, 3);
+			TestNode.awaitAlive(managed, 3);
+			open(plain);
+			browser.await("#source", "as plain sees it");
+			for (String name : List.of("shop", "plain", "managed", "plain")) {
+				browser.evaluate("location.hash = 'member=" + name + "'");
+				browser.await("#side:has(a[href$=" + name + "]) .title", name);
+				browser.call("Page.navigate",
+						Map.of("url", browser.evaluate("document.querySelector('#side a').href").asString()));
+				browser.await("#source", "as " + name + " sees it");
+			}
 		}
 	}
 

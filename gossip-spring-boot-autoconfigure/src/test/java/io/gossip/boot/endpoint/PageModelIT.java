@@ -204,6 +204,26 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			context-path | /shop/actuator   | http://10.0.0.2:8080/shop/actuator/gossip
+			context-path | /                | http://10.0.0.2:8080/gossip
+			context-path | @example.org/?a# | http://10.0.0.2:8080/@example.org/%3Fa%23/gossip
+			scheme       | https            | https://10.0.0.2:8080/actuator/gossip
+			scheme       | javascript       | none
+			address      | fd00::7          | http://[fd00::7]:8080/actuator/gossip
+			address      | a@example.org    | none
+			port         | 99999            | none
+			""")
+	void aLinkIsTheHttpAddressThatAMemberPublishesForItsEndpoints(String key, String value, String link) {
+		assertThat(evaluate("""
+				const { others } = await import('./gossip/page/side.js');
+				const { html } = await import('./gossip/page/dom.js');
+				answer.members[1].metadata['gossip.management.%s'] = '%s';
+				return html('p', {}, others({ members: [answer.members[1]] })).querySelector('a')?.href ?? 'none';
+				""".formatted(key, value))).isEqualTo(link);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "undefined, interrupted started at 06:09:02 UTC", "30000, interrupted 30 s ago at 06:09:32 UTC" })
 	void aRunWithoutAKnownEndIsShownWithItsStart(String durationMillis, String expected) {
 		assertThat(evaluate("""

@@ -6,7 +6,7 @@ import { story } from './story.js';
 import { shorten } from './text.js';
 import { ago, clock, count, digits, span } from './words.js';
 
-const HOST_AND_PORT = /^([a-z\d][a-z\d.-]{0,252}|\[[a-f\d:]{2,39}\]):[1-9]\d{0,4}$/i;
+const ORIGIN = /^https?:\/\/([a-z\d][a-z\d.-]{0,252}|\[[a-f\d:]{2,39}\]):[1-9]\d{0,4}$/i;
 
 /** The most services, and the most versions of each, that are listed. */
 const MAX_LISTED = 9;
@@ -16,17 +16,16 @@ const LIBRARY_LABELS = { 'gossip.service': 'service', 'gossip.started': 'started
 	'gossip.http.port': 'HTTP port', 'gossip.management.port': 'Actuator port', 'gossip.grpc.port': 'gRPC port',
 	'gossip.rsocket.port': 'RSocket port' };
 
-/**
- * Returns a link to this page on another member, or nothing if that member names no host and port that have the form
- * of a host and a port. Assumes that the path is the same.
- */
+/** Returns a link to this page among the endpoints of another member, unless what it publishes is no HTTP address. */
 function linkTo({ metadata, address }, text) {
-	const host = metadata['gossip.http.host'] ?? address.slice(0, address.lastIndexOf(':'));
-	const managementPort = metadata['gossip.management.port'];
-	const place = `${host}:${managementPort ?? metadata['gossip.http.port']}`;
-	const isSecure = managementPort ? location.protocol === 'https:' : metadata['gossip.http.secure'] === 'true';
-	const href = `http${isSecure ? 's' : ''}://${place}${location.pathname}${location.hash}`;
-	return HOST_AND_PORT.test(place) && html('a', { href, rel: 'noreferrer' }, text);
+	const host = metadata['gossip.management.address'] ?? metadata['gossip.http.host'] ?? address.replace(/:\d+$/, '');
+	const port = metadata['gossip.management.port'] ?? metadata['gossip.http.port'];
+	const scheme = metadata['gossip.management.scheme'] ?? (metadata['gossip.http.secure'] === 'true' ? 'https' : 'http');
+	const origin = `${scheme}://${/^[^[]*:/.test(host) ? `[${host}]` : host}:${port}`;
+	const base = metadata['gossip.management.context-path'] ?? '/actuator';
+	const pathname = base.replace(/\/$/, '') + location.pathname.slice(location.pathname.lastIndexOf('/'));
+	const link = Object.assign(html('a', { href: origin, rel: 'noreferrer' }, text), { pathname, hash: location.hash });
+	return ORIGIN.test(origin) && link.host !== '' && link;
 }
 
 /** Returns links to the pages of some members, for what this node cannot tell. */
