@@ -224,6 +224,17 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "node 1, node-1", "node2, node-2", "NODE_2 version=1, node-2", "node1 version=2, ''",
+			"node, node-1 node-2 node-12" })
+	void aSearchFindsANameWhateverSeparatesItsWords(String query, String names) {
+		assertThat(evaluate("""
+				const members = ['node-1', 'node-2', 'node-12']
+					.map((name) => ({ ...answer.members[0], name, metadata: { version: '1' } }));
+				return matching(members, '%s').map(({ name }) => name).join(' ');
+				""".formatted(query))).isEqualTo(names);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "undefined, interrupted started at 06:09:02 UTC", "30000, interrupted 30 s ago at 06:09:32 UTC" })
 	void aRunWithoutAKnownEndIsShownWithItsStart(String durationMillis, String expected) {
 		assertThat(evaluate("""

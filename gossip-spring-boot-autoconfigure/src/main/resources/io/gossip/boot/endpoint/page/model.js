@@ -134,10 +134,16 @@ function fieldsOf(member) {
 const contains = ([key, value], text) => (!/^\d+$/.test(text) ? value.includes(text)
 	: ['address', 'port', 'id'].includes(key) ? value === text : value.replace(ADDRESS, '').includes(text));
 
-/** Returns the members that have all words of a search. For key=value, those with exactly that value come instead of others. */
+/** Returns " node 2 " for node-2, node_2 and Node2. */
+const spaced = (text) => ` ${text.toLowerCase().match(/\p{L}+|\d+/gu)?.join(' ')} `;
+
+/** Returns the members that have all words of a search. Those with a numbered name or an exact value come instead of others. */
 export function matching(members, query) {
-	const everybody = members.map(fieldsOf);
-	const tests = [...query.toLowerCase().matchAll(WORDS)].map(([word, key, whole, start]) => {
+	const words = [...query.toLowerCase().matchAll(WORDS)];
+	const name = spaced(words.filter(([, key]) => !key).map(([word]) => word).join(' '));
+	const named = /\p{L} \d/u.test(name) ? members.filter((member) => spaced(member.name).includes(name)) : [];
+	const everybody = (named.length ? named : members).map(fieldsOf);
+	const tests = words.filter(([, key]) => key || !named.length).map(([word, key, whole, start]) => {
 		const has = (isWanted) => ({ all }) => all.some(([each, value]) => each === key && isWanted(value));
 		const exact = has((value) => (whole ? JSON.stringify(value) === whole : value === start));
 		const byKey = whole || (start && everybody.some(exact)) ? exact : has((value) => value.startsWith(start));
@@ -151,7 +157,8 @@ export function matching(members, query) {
 /** Returns the member that a search means: the one of that name, else one with most of the words in its name. */
 export function bestMatch(members, query) {
 	const text = query.toLowerCase();
-	const score = (name) => (name === text) + text.split(/\s+/).filter((word) => name.includes(word)).length;
+	const score = (name) => (name === text) + (spaced(name) === spaced(text))
+		+ text.split(/\s+/).filter((word) => name.includes(word)).length;
 	return matching(members, query)
 		.sort((a, b) => score(b.name.toLowerCase()) - score(a.name.toLowerCase()))[0];
 }
