@@ -234,6 +234,15 @@ class PageModelIT {
 				""".formatted(query))).isEqualTo(names);
 	}
 
+	@Test
+	void backClosesAnOpenMember() {
+		browser.evaluate("document.querySelector('#side li [data-open]').click()");
+		assertThat(browser.text("#side .title")).isNotEmpty();
+		browser.evaluate("history.back()");
+		browser.await("#side h2", "What happened");
+		assertThat(browser.evaluate("location.href").asString()).isEqualTo(url);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "undefined, interrupted started at 06:09:02 UTC", "30000, interrupted 30 s ago at 06:09:32 UTC" })
 	void aRunWithoutAKnownEndIsShownWithItsStart(String durationMillis, String expected) {

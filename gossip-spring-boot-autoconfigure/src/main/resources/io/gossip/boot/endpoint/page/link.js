@@ -16,5 +16,7 @@ export function changeLink(change) {
 	const { view, ...rest } = { ...readLink(), ...change };
 	const parts = [view !== 'map' && encodeURIComponent(view ?? ''),
 		String(new URLSearchParams(Object.entries(rest).filter(([, value]) => value)))].filter(Boolean);
-	history.replaceState(null, '', parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
+	// Opening or closing a member is a step that Back undoes.
+	const method = Boolean(rest.member) === Boolean(readLink().member) ? 'replaceState' : 'pushState';
+	history[method](null, '', parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
 }
