@@ -262,6 +262,15 @@ class PageModelIT {
 	}
 
 	@Test
+	void aNameThatAPauseHasCutIsShortenedInItsMiddle() {
+		assertThat(evaluate("""
+				const { name } = Object.assign(answer.members[1], { name: `orders-${'x'.repeat(70)}-17` });
+				answer.jobs = [{ name: 'Sync.run', pause: { since: ago(1), instance: name.slice(0, 64) } }];
+				return jobs(read(answer)).querySelector('[data-column="Next run"]').textContent;
+				""")).matches(".*requested on orde.*\u2026x*-17");
+	}
+
+	@Test
 	void failedJobsStayInAHeadlineWithASuspectAndAFailure() {
 		browser.open(server.add("all", SampleCluster.withLongNames("node-%d")), 1440, 900, false, """
 				const parse = JSON.parse;

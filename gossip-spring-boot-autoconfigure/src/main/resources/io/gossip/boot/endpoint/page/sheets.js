@@ -69,12 +69,15 @@ function lastRun(job, { now, isStale }) {
 		html('small', { title: instance }, at(isRunning ? 'since' : hasEnd ? 'at' : 'started at', time, now), where)];
 }
 
-function nextRun(job, { now, isStale }) {
+function nextRun(job, { now, isStale, named }) {
 	const { nextTime, overdueMillis, awaitsInitialDelay, pause } = job;
 	if (pause) {
+		// A pause keeps only the first 64 bytes of a name, whose end is what tells instances apart.
+		const known = [...named.keys()].filter((name) => pause.instance.length >= 63 && name.startsWith(pause.instance));
+		const instance = known.length === 1 ? known[0] : pause.instance;
 		return [html('b', {}, 'paused'), pause.user && html('span', { title: pause.instance }, ` by ${pause.user}`),
 			at('since', Date.parse(pause.since), now),
-			!pause.user && html('span', { title: pause.instance }, `, requested on ${brief(pause.instance, 120)}`)];
+			!pause.user && html('span', { title: instance }, `, requested on ${brief(instance, 120)}`)];
 	}
 	const time = Date.parse(nextTime);
 	if (overdueMillis >= 1000) {
