@@ -138,6 +138,39 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	void aCrashStaysInItsLaneAndAReplacementAtItsAddressEndsTheNextFailure() {
+		String service = "--spring.application.name=orders";
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES, service);
+				ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), service);
+				ConfigurableApplicationContext three = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), service)) {
+			TestNode.awaitAlive(one, 3);
+			String port = "--gossip.transport.port=" + TestNode.cluster(two).localMember().address().port();
+			open(one);
+			two.close();
+			browser.await("#side", " left");
+			TestNode.crash(three, one);
+			browser.await("#headline.failed h2", " failed");
+			try (ConfigurableApplicationContext four = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+					TestNode.seed(one), service, port)) {
+				browser.await("#headline.alive", "All 2 members are healthy");
+				TestNode.crash(four, one);
+				browser.await("#headline.failed h2", " failed");
+			}
+			try (ConfigurableApplicationContext five = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+					TestNode.seed(one), service, port)) {
+				TestNode.awaitAlive(five, 2);
+				browser.await("#headline.alive", "All 2 members are healthy");
+				assertThat(browser.evaluate("document.querySelectorAll('#times > svg .symbol.failed').length").asInt())
+					.isEqualTo(2);
+				browser.save(SCREENS.resolve("live-same-address.png"), false);
+			}
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
 	void thePageKeepsPollingIfTheJsonContainsNulls() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
 				"--management.endpoints.jackson.isolated-json-mapper=false")) {

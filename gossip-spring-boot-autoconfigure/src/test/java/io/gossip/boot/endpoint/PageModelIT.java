@@ -193,14 +193,62 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "9, All 12 members healthy since this node started", "11, All 12 members are healthy" })
-	void aNewNodeClaimsHealthOnlySinceItsStart(int minutes, String title) {
+	@CsvSource({ "9, Joined, All 12 members healthy since this node started", "11, Joined, All 12 members are healthy",
+			"9, Joined Failed Joined, All 12 members are healthy", "9, '', All 12 members are healthy" })
+	void aNewNodeClaimsHealthSinceItsStartOnlyIfItKnowsThatNoneFailed(int minutes, String events, String title) {
 		assertThat(evaluate("""
 				allAlive();
 				answer.members.forEach(({ id, metadata }) => metadata['gossip.started'] =
 					ago(id === answer.node.id ? %d : 60));
+				const { id, name: member } = answer.members[1];
+				answer.events = '%s'.split(' ').filter(Boolean).map((kind, i) =>
+					({ kind, change: kind === 'Joined' ? 'found' : undefined, id, member, time: ago(i) }));
 				return read(answer).facts[0].title;
-				""".formatted(minutes))).isEqualTo(title);
+				""".formatted(minutes, events))).isEqualTo(title);
+	}
+
+	/** Each step is an event of an unnamed instance: its kind, its id and its port. */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			Left a 1, Failed b 2, Joined c 1               | alive
+			Failed a 1, Joined c 3, Failed b 2, Joined d 1 | alive
+			Failed a 1, Failed b 2, Joined c 1             | failed
+			Failed b 2, Failed a 1, Joined c 1             | failed
+			Failed b 2, Left a 1, Joined c 3               | alive
+			Failed b 2, Left a 1, Joined c 1               | failed
+			Joined c 1, Failed a 1, Failed b 2, Joined d 3 | alive
+			""")
+	void anInstanceAtAUsedAddressReplacesAnotherUnlessItFillsItsOwnVacancy(String steps, String symbol) {
+		assertThat(evaluate("""
+				allAlive();
+				const added = new Map();
+				answer.events = '%s'.split(', ').map((step, i) => {
+					const [kind, id, port] = step.split(' ');
+					const [name, time] = [`orders@10.0.1.1:${port}`, ago(5 - i)];
+					const state = { Joined: 'ALIVE', Left: 'LEFT', Failed: 'FAILED' }[kind];
+					if (added.get(name)?.state !== 'ALIVE') {
+						added.set(name, { ...answer.members[0], id, name, state, since: time });
+					}
+					return { kind, id, member: name, time };
+				}).reverse();
+				answer.members.push(...added.values());
+				return read(answer).facts[0].symbol;
+				""".formatted(steps))).isEqualTo(symbol);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Failed, Joined", "Joined, Failed" })
+	void theLaneAndTheHistoryOfANameShowTheCrashOfItsEarlierProcess(String first, String second) {
+		assertThat(evaluate("""
+				const { details } = await import('./gossip/page/side.js');
+				const { id, name: member } = answer.members[1];
+				answer.events = ['%s', '%s'].map((kind, i) =>
+					({ kind, id: kind === 'Failed' ? 'earlier' : id, member, time: ago(0.5 - i / 10) })).reverse();
+				const cluster = read({ ...answer, members: [answer.members[1]] });
+				const symbols = [...times(cluster, 900, true).querySelectorAll('.symbol')];
+				return symbols.map(({ classList }) => classList[1]).join()
+					+ details(cluster, cluster.members[0]).at(-1).textContent;
+				""".formatted(first, second))).matches("failed,joined.*payments-1 is back.*payments-1 failed.*");
 	}
 
 	@ParameterizedTest

@@ -50,6 +50,7 @@ export function read(answer, staleMillis = 0) {
 	const now = Date.parse(answer.time) + staleMillis;
 	const heard = new Map(answer.views.flatMap((view, i) => Object.entries(view.heardMillisAgo)
 		.map(([name, millis]) => [name, { millis: millis + staleMillis, view: view.viewHash, isOther: i > 0 }])));
+	const events = inOrderOfProcesses(answer);
 	const unreachable = answer.zones.filter((zone) => !zone.reachable).map((zone) => zone.name);
 	const all = withoutReplaced(answer.members.map((member) => ({
 		...member,
@@ -61,12 +62,12 @@ export function read(answer, staleMillis = 0) {
 		heard: heard.get(member.name),
 		accusers: member.accusers ?? []
 	}))).sort((a, b) => byName(a.name, b.name));
-	const past = pastFailures(answer, all.filter(({ state }) => state === 'FAILED'), now);
+	const past = pastFailures({ ...answer, events }, all.filter(({ state }) => state === 'FAILED'), now);
 	all.forEach((member) => Object.assign(member, { isPast: past.has(member.id) }));
 	const members = all.filter((member) => member.state !== 'LEFT' || isRecent(member));
 	const zones = new Map(answer.zones.map((zone) => [zone.name, { ...zone, members: [] }]));
 	members.forEach((member) => zones.get(member.zone)?.members.push(member));
-	const cluster = { ...answer, now, members, heard, isStale: staleMillis > 0, self: all.find(({ isSelf }) => isSelf),
+	const cluster = { ...answer, now, members, events, heard, isStale: staleMillis > 0, self: all.find(({ isSelf }) => isSelf),
 		named: new Map(all.map((member) => [member.name, member])),
 		zones: [...zones.values()].filter((zone) => zone.members.length).sort((a, b) => byName(a.name, b.name)) };
 	if (!['JOINING', 'JOINED'].includes(answer.node.phase)) {
@@ -105,6 +106,17 @@ function withoutReplaced(members) {
 	const last = new Map(members.filter(isGone).sort((a, b) => b.sinceMillis - a.sinceMillis)
 		.map((member) => [member.name, member]));
 	return members.filter((member) => !isGone(member) || last.get(member.name) === member);
+}
+
+/** Puts the events of a name's earlier processes before the join of the running one, which this node may notice first. */
+function inOrderOfProcesses({ members, events }) {
+	const running = new Map(members.filter(({ state }) => state === 'ALIVE').map((member) => [member.name, member]));
+	return events.map((event) => {
+		const successor = running.get(event.member);
+		const join = successor?.id !== event.id && events.findLast(({ kind, id }) => kind === 'Joined' && id === successor?.id);
+		return join && Date.parse(join.time) <= Date.parse(event.time)
+			? { ...event, time: new Date(Date.parse(join.time) - 1).toISOString() } : event;
+	}).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
 }
 
 export const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;
@@ -256,11 +268,12 @@ function* withoutCalls(members) {
 	}
 }
 
-/** A new node does not know of a member that failed before its start, which the older ones still show. */
-function allIsWell({ members, heard, self }) {
+/** A new node knows no failure from before its start. For the time since, it needs a history that is complete. */
+function allIsWell({ members, heard, self, events }) {
 	const size = members.filter((member) => member.state === 'ALIVE').length;
 	const isNew = self && isRecent(self) && members.some((member) => startOf(member) < startOf(self));
-	const health = isNew ? 'healthy since this node started' : 'are healthy';
+	const sawNoFailure = events.some(({ change }) => change === 'found') && !events.some(({ kind }) => kind === 'Failed');
+	const health = isNew && sawNoFailure ? 'healthy since this node started' : 'are healthy';
 	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members ${health}` : 'This node is the only member',
 		text: heard.size ? 'Nobody is suspected, and all see the same members.' : '' };
 }

@@ -49,7 +49,7 @@ export function entries(events) {
 		if (isInternal(event)) {
 			continue;
 		}
-		const before = last.get(event.id);
+		const before = last.get(event.member);
 		if ((before?.kind === 'Suspected' && ['Failed', 'Recovered'].includes(entry.kind))
 			|| (before?.kind === 'not-ready' && entry.kind === 'draining' && entry.at - before.at < GAP_MILLIS)) {
 			found.delete(before);
@@ -62,7 +62,7 @@ export function entries(events) {
 			}
 		}
 		if (!isZone) {
-			last.set(event.id, entry);
+			last.set(event.member, entry);
 		}
 		entry.symbol = KINDS[entry.kind][0];
 		found.add(entry);

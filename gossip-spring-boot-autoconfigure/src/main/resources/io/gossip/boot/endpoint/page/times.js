@@ -58,18 +58,17 @@ function busiest(lanes, names, most) {
 
 /** Returns all members of a tiny cluster, else those with an event, else this node. */
 function changed(members, shown) {
-	const ids = new Set(shown.map(({ event }) => event.id));
-	const found = members.filter(({ id }) => members.length < MAX_LANES || ids.has(id));
+	const found = members.filter(({ name }) => members.length < MAX_LANES || shown.some(({ event }) => event.member === name));
 	return found.length ? found : members.filter((member) => member.isSelf);
 }
 
-/** Draws the states of one member: a bar for each, and a symbol at each change. */
+/** Draws the states of all processes of one name: a bar for each, and a symbol at each change. */
 function life({ events, now }, member, x, y) {
-	const own = events.filter(({ id, kind }) => id === member.id && STATE_AFTER[kind]).reverse();
+	const own = events.filter((event) => event.member === member.name && STATE_AFTER[event.kind]).reverse();
 	// A member that this node has found did not begin then, but at its own start.
-	const first = own[0]?.change === 'found' ? 'found' : own[0]?.kind ?? 'none';
-	let state = { Joined: 'left', Recovered: 'suspect', none: member.state.toLowerCase() }[first] ?? 'alive';
-	const start = first === 'found' && startOf(member) < Date.parse(own[0].time) ? startOf(member) : -Infinity;
+	const first = own[0]?.change === 'found' ? 'found' : own[0]?.kind;
+	let state = { Joined: 'left', Recovered: 'suspect' }[first] ?? 'alive';
+	const start = first === 'found' ? Math.min(startOf(member) || -Infinity, Date.parse(own[0].time)) : -Infinity;
 	let from = x(own.length ? now - start : member.sinceMillis ?? Infinity);
 	const bar = (to) => to > from && svg('path', { class: `life ${state}`, d: `M${from} ${y}H${to}` });
 	const bars = [];
@@ -84,6 +83,7 @@ function life({ events, now }, member, x, y) {
 			symbols.push(symbol(state === 'alive' ? 'joined' : state, 15, at, y));
 		}
 	}
+	state = member.state.toLowerCase();
 	return [bar(x(0)), bars, symbols];
 }
 
