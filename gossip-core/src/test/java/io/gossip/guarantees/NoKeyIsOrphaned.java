@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * While an eligible instance runs, every key has an owner, except for a bounded time
- * after each kind of change. These are the bounds that {@code guarantees.md} states.
+ * after each kind of change. These are the bounds that {@code edge-cases.md} states.
  */
 final class NoKeyIsOrphaned implements Guarantee {
 

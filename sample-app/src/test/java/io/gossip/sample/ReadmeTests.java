@@ -219,7 +219,7 @@ class ReadmeTests {
 	void theSecurityGuidesSayWhatACompromisedInstanceCanStillDo() {
 		assertThat(GUIDES.resolve("revocation.md")).content(StandardCharsets.UTF_8)
 			.contains("needs certificates and a read-only store");
-		assertThat(GUIDES.resolve("guarantees.md")).content(StandardCharsets.UTF_8)
+		assertThat(GUIDES.resolve("security.md")).content(StandardCharsets.UTF_8)
 			.contains("does not resist invented members");
 	}
 
