@@ -138,6 +138,7 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	@SuppressWarnings("try") // an instance is stopped early
 	void aCrashStaysInItsLaneAndAReplacementAtItsAddressEndsTheNextFailure() {
 		String service = "--spring.application.name=orders";
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES, service);
