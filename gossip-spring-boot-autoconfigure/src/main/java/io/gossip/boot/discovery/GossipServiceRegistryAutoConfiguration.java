@@ -41,7 +41,7 @@ public final class GossipServiceRegistryAutoConfiguration {
 
 	@Bean
 	@Fallback
-	@DependsOn("gossipInitialRegistration")
+	@DependsOn("gossipBuiltInFeatures")
 	@ConditionalOnMissingBean
 	GossipServiceRegistry gossipServiceRegistry(GossipNode node) {
 		return new GossipServiceRegistry(node);

@@ -23,6 +23,11 @@ public interface NodeParticipant {
 		return null;
 	}
 
+	/** Returns whether a refusal by a seed fails the start even without a key. */
+	default boolean needsItsCluster() {
+		return false;
+	}
+
 	/** Sends what is still waiting, because the node is about to leave. */
 	default void beforeLeave() {
 	}

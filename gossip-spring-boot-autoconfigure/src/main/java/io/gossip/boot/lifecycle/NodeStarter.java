@@ -155,11 +155,6 @@ public final class NodeStarter implements DisposableBean {
 		return this.stage == Stage.NORMAL || this.stage == Stage.OVER;
 	}
 
-	/** Returns whether the instance has scheduled jobs that it may have to run. */
-	public boolean hasJobs() {
-		return this.node.config().get(Settings.OWNERSHIP_ENABLED) && !this.node.diagnostics().jobs().isEmpty();
-	}
-
 	/** Returns whether the start has succeeded or failed. */
 	public boolean hasEnded() {
 		return this.stage == Stage.OVER;

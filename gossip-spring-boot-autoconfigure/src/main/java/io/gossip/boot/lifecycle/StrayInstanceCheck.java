@@ -5,12 +5,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
-import io.gossip.ServiceMetadata;
 import io.gossip.boot.properties.Deployment;
 import io.gossip.boot.properties.LifecycleProperties;
 import io.gossip.boot.properties.SeedsProperty;
 import io.gossip.boot.properties.TestIsolation;
-import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
@@ -63,15 +61,6 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	}
 
 	private @Nullable String findHarmOfBeingAlone() {
-		if (this.starter.hasJobs()) {
-			return "It has scheduled jobs, and every replica would run all of them.";
-		}
-		if (hasSharedCaches()) {
-			return "It has shared caches, and every replica would miss the others' evictions.";
-		}
-		if (this.node.config().get(Settings.OWNERSHIP_ENABLED) && this.node.services().isOwnershipUsed()) {
-			return "It uses Ownership, and every replica would own all keys.";
-		}
 		return this.starter.participants.stream()
 			.map(NodeParticipant::findHarmOfBeingAlone)
 			.filter(Objects::nonNull)
@@ -117,18 +106,11 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 	 * may belong to a colleague or an unrelated project on this host.
 	 */
 	void onRefused(GossipException.NotTrusted refusal) {
-		if (!this.node.config().isProtectedMode() || needsItsCluster()) {
+		if (!this.node.config().isProtectedMode()
+				|| this.starter.participants.stream().anyMatch(NodeParticipant::needsItsCluster)) {
 			this.node.halt();
 			throw refusal;
 		}
-	}
-
-	private boolean needsItsCluster() {
-		return this.starter.hasJobs() || hasSharedCaches();
-	}
-
-	private boolean hasSharedCaches() {
-		return this.node.services().libraryMetadata().containsKey(ServiceMetadata.CACHES);
 	}
 
 	@Override

@@ -120,7 +120,7 @@ class BareApplicationIT {
 					"gossipLifecycleBean", "gossipEventPublisherBean", "gossipCustomNodeNotice", "gossipGaugeRegistrar",
 					"gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues", "gossipGaugesBean",
 					"gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues", "gossipJobsBean",
-					"gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay", "gossipInitialRegistration",
+					"gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay", "gossipBuiltInFeatures",
 					"gossipJdbcValues", "gossipValuesGate");
 		}
 	}
