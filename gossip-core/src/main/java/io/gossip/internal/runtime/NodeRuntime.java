@@ -81,7 +81,7 @@ public final class NodeRuntime {
 
 	private final CompletableFuture<Void> terminated = new CompletableFuture<>();
 
-	/** Completes when the current running node, or else the next, has a verdict. */
+	/** Completes when the current start, or else the next, has a verdict. */
 	private volatile CompletableFuture<Admission> decided = new CompletableFuture<>();
 
 	private volatile @Nullable RunningNode runningNode;
@@ -367,8 +367,8 @@ public final class NodeRuntime {
 	}
 
 	/**
-	 * Returns the current or last running node, or null if the node has never been
-	 * started.
+	 * Returns the node of the latest start, even if it has halted, or null before the
+	 * first.
 	 */
 	@Nullable RunningNode lastStarted() {
 		return this.runningNode;

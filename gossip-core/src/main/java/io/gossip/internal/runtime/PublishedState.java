@@ -112,7 +112,7 @@ final class PublishedState {
 	}
 
 	Member self() {
-		return Objects.requireNonNull(this.self, "a run is published only after it has been opened");
+		return Objects.requireNonNull(this.self, "a node is published only after it has been opened");
 	}
 
 	@Nullable Throwable failure() {

@@ -10,7 +10,7 @@ import io.gossip.internal.crypto.EncryptingSources;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts and decrypts the datagrams of one run of a node, on real sockets and in the
+ * Encrypts and decrypts the datagrams of one running node, on real sockets and in the
  * simulator. During a key rotation, each datagram is sent under both keys. While a
  * cluster introduces its first key, each is sent encrypted and in plaintext. This class
  * is not thread-safe.
@@ -26,7 +26,7 @@ public final class DatagramCipher {
 	private final @Nullable DatagramEncryptor encryptor;
 
 	/**
-	 * Creates the cipher of a run.
+	 * Creates the cipher of a running node.
 	 * @param random the source of the session number
 	 * @param maxMembers the maximum number of members, which bounds the replay protection
 	 */

@@ -7,7 +7,7 @@ import io.gossip.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run of the node knows about its seeds.
+ * What a running node knows about its seeds.
  *
  * @param found the result of the last lookup, or null while the first one is running
  * @param own the seeds that have led back to this node, such as a virtual address

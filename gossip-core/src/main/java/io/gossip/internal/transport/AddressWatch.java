@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the advertised address of a run up to date while the addresses and routes of the
- * host change. Java has no notification for that, so it asks once a second.
+ * Keeps the advertised address of a running node up to date while the addresses and
+ * routes of the host change. Java has no notification for that, so it asks once a second.
  */
 final class AddressWatch {
 

@@ -32,7 +32,8 @@ import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets of one run, protected by a shared key, by certificates or not at all.
+ * The sockets of one running node, protected by a shared key, by certificates or not at
+ * all.
  *
  * <p>
  * Everything random is created when the node starts, not before. If a checkpoint of the

@@ -60,7 +60,7 @@ public final class BuildTimeSwitches implements BeanFactoryPostProcessor {
 	private static String read(Binder binder, String name) {
 		Class<?> type = switch (name) {
 			case "discovery.balancing" -> Balancing.class;
-			case "revocation.store" -> Store.class;
+			case "revocation.store" -> RevocationStoreType.class;
 			default -> Boolean.class;
 		};
 		String usual = Objects.requireNonNull(DEFAULTS.get(name), name);

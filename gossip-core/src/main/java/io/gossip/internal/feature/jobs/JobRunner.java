@@ -193,7 +193,7 @@ public final class JobRunner {
 	private void declare(Plan plan, JobRecord declared) {
 		this.host.write(declared);
 		if (this.host.recordOf(declared.job()) == null) {
-			// The memory has refused the record, because the clock was set back.
+			// The table has refused the record, because the clock was set back.
 			plan.isPending = true;
 			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
 		}

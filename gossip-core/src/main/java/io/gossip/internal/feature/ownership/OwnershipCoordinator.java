@@ -147,7 +147,7 @@ public final class OwnershipCoordinator implements WorkPermits.Coordinator, JobH
 	/**
 	 * Begins to coordinate.
 	 * @param saved the records of jobs from the state directory, which may be outdated
-	 * @param remembered those of the previous running node
+	 * @param remembered the records of jobs from before the restart
 	 */
 	public void start(List<byte[]> saved, List<byte[]> remembered) {
 		this.permits.attach(this);

@@ -13,6 +13,7 @@ import io.gossip.internal.support.DataStreams;
 
 /**
  * What one instance tells another of its service about the keys that it wants and holds.
+ * PROTOCOL.md calls it a <em>statement</em>.
  *
  * @param isEstablished whether the sender knows all instances that may hold keys, so that
  * the receiver can rely on its roster instead of waiting for the settling time

@@ -52,7 +52,9 @@ final class Peers {
 	/** The version at which this node last wrote the record of each job. */
 	private final Map<String, Long> written = new TreeMap<>();
 
-	/** It stays the same object while it is equal, which makes comparisons cheap. */
+	/**
+	 * The roster stays the same object while it is equal, which makes comparisons cheap.
+	 */
 	private Set<NodeId> roster = Set.of();
 
 	private long version;

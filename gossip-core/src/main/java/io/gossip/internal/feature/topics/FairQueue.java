@@ -34,7 +34,7 @@ final class FairQueue {
 
 	private int size;
 
-	/** How much the first backlog has delivered in its turn. */
+	/** How many bytes the first backlog has delivered in its turn. */
 	private long turnBytes;
 
 	/**

@@ -88,7 +88,7 @@ final class FlowController {
 
 	private long bytes;
 
-	/** How much had been published at the last question. */
+	/** How many bytes had been published when the subscribers were last asked. */
 	private long askedBytes;
 
 	/** The polls since all subscribers were last within the window. */

@@ -53,7 +53,9 @@ public final class NodeTopics implements NodeListener {
 	/** The prefix of the library's own topics. */
 	public static final String RESERVED = "gossip.";
 
-	/** How much may wait for the node thread in the asynchronous calls of one topic. */
+	/**
+	 * How many bytes may wait for the node thread in the asynchronous calls of one topic.
+	 */
 	private static final int MAX_WAITING_BYTES = 4 << 20;
 
 	private final Scheduler scheduler;

@@ -271,7 +271,7 @@ public final class ValuePersistence {
 
 		@Override
 		public Values values() {
-			return Objects.requireNonNull(ValuePersistence.this.values, "the run is open");
+			return Objects.requireNonNull(ValuePersistence.this.values, "the node is open");
 		}
 
 		@Override

@@ -8,7 +8,7 @@ import io.gossip.Internal;
  * @hidden
  */
 @Internal
-public enum Store {
+public enum RevocationStoreType {
 
 	/** The database of the application's {@code DataSource}. */
 	JDBC,
