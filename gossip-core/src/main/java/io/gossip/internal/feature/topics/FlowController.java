@@ -42,8 +42,8 @@ final class FlowController {
 	private static final int MAX_LAG_BYTES = MessageBudget.MAX_BYTES / 2 + History.MAX_BYTES;
 
 	/**
-	 * A subscriber owes a step a second to each waiting thread, up to this many, so that
-	 * one that crawls does not hold up a crowd of requests.
+	 * Each second, a subscriber owes as much as waits in line: at least one step, and at
+	 * most this many. So one that crawls does not hold up a crowd of requests.
 	 */
 	private static final int MAX_OWED_STEPS = 4;
 
@@ -175,8 +175,11 @@ final class FlowController {
 
 	private void slideWindow() {
 		while (this.steps.size() > 1 && isPassed(nextStep())) {
-			long takenBytes = nextStep().bytes - this.steps.removeFirst().bytes;
-			long owedBytes = Math.clamp(this.line.size(), 1, MAX_OWED_STEPS) * (long) STEP_BYTES;
+			Step start = this.steps.removeFirst();
+			Step end = this.steps.getFirst();
+			long takenBytes = end.bytes - start.bytes;
+			long lineBytes = this.line.size() * takenBytes / Math.max(end.next - start.next, 1);
+			long owedBytes = Math.clamp(lineBytes, STEP_BYTES, MAX_OWED_STEPS * STEP_BYTES);
 			this.waitPolls = Math.clamp(this.waitPolls - MAX_WAIT_POLLS * takenBytes / owedBytes, 0, MAX_WAIT_POLLS);
 		}
 	}

@@ -323,8 +323,10 @@ final class TopicReceiver extends ListenerQueue<Object> {
 		if (event instanceof GossipMessage message) {
 			countDirect(-1, message);
 		}
-		// Any event counts, because the direct messages may be far back in a backlog.
-		if (event != null && !this.receipts.isEmpty()) {
+		// Any event counts, because the direct messages may be far back in a backlog,
+		// but only they can make room for more bytes.
+		boolean isDirect = event instanceof GossipMessage message && message.kind() == GossipMessage.Kind.DIRECT;
+		if (event != null && !this.receipts.isEmpty() && (isDirect || this.directBytes < MAX_DIRECT_BYTES)) {
 			this.scheduler.execute(this.receipts.remove().reply);
 		}
 		return event;

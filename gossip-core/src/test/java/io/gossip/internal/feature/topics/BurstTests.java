@@ -136,9 +136,30 @@ class BurstTests {
 		Traffic traffic = new Traffic(2, 1);
 		traffic.listen(1, 0, ofMillis(2));
 		traffic.loop(ZERO, traffic.flow(0, 0, 200), 9000);
-		traffic.send(ofMillis(100), 0, 1, 0, 1500);
+		traffic.send(ofMillis(100), 0, 1, 0, 8, 1500);
 		traffic.finish();
 		assertThat(traffic.heard(1, 0)).isEqualTo(10_500);
+	}
+
+	@Test
+	void sendBlocksInsteadOfFailingBesideTheLoopOfAnotherMember() {
+		Traffic traffic = new Traffic(3, 1);
+		traffic.listen(1, 0, ofMillis(2));
+		traffic.loop(ZERO, traffic.flow(2, 0, 100), 40_000);
+		traffic.send(ofMillis(100), 0, 1, 0, 30_000, 3000);
+		traffic.finish();
+		assertThat(traffic.heard(1, 0)).isEqualTo(43_000);
+	}
+
+	@Test
+	void parallelLoopsWaitForAListenerThatASingleLoopWaitsFor() {
+		Traffic traffic = new Traffic(2, 1);
+		traffic.listen(1, 0, ofMillis(20));
+		for (int i = 0; i < 8; i++) {
+			traffic.loop(ZERO, traffic.flow(0, 0, 1000), 3000);
+		}
+		traffic.finish();
+		traffic.assertThatNothingIsLost();
 	}
 
 	@Test

@@ -111,9 +111,9 @@ final class Traffic {
 	}
 
 	/** Lets one thread send to one member without a break. */
-	void send(Duration delay, int node, int receiver, int topic, int count) {
+	void send(Duration delay, int node, int receiver, int topic, int bytes, int count) {
 		Member member = this.world.node(receiver).cluster().localMember();
-		byte[] payload = ByteBuffer.allocate(8).putInt(-1).putInt(-1).array();
+		byte[] payload = ByteBuffer.allocate(bytes).putInt(-1).putInt(-1).array();
 		this.threads.start(delay,
 				() -> IntStream.range(0, count).forEach((_) -> topic(node, topic).send(member, payload)));
 	}
