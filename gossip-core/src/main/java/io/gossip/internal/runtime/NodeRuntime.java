@@ -125,8 +125,9 @@ public final class NodeRuntime {
 				new Sentinels(config, scheduler, this.cluster, topics), values,
 				new NodeGauges(config, scheduler, callbacks, adapter),
 				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view,
-						() -> metadata.library.current().containsKey(ServiceMetadata.NOT_READY), this.calls,
-						topics.reserved("jobs", Codec.string(), (member) -> false),
+						() -> ServiceMetadata.STARTING
+							.equals(metadata.library.current().get(ServiceMetadata.NOT_READY)),
+						this.calls, topics.reserved("jobs", Codec.string(), (member) -> false),
 						new JobPauses.Store(values.pauses(), values::changePause)));
 	}
 
