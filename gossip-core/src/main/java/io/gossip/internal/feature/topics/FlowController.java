@@ -42,8 +42,9 @@ final class FlowController {
 	private static final int MAX_LAG_BYTES = MessageBudget.MAX_BYTES / 2 + History.MAX_BYTES;
 
 	/**
-	 * Each second, a subscriber owes as much as waits in line: at least one step, and at
-	 * most this many. So one that crawls does not hold up a crowd of requests.
+	 * A subscriber must take as many bytes a second as wait in line, but at least one
+	 * step and at most this many. A slower one is left behind, so that it does not block
+	 * many requests.
 	 */
 	private static final int MAX_OWED_STEPS = 4;
 
