@@ -305,7 +305,7 @@ final class TopicReceiver extends ListenerQueue<Object> {
 	@Override
 	protected boolean add(Object event) {
 		if (event instanceof GossipMessage message) {
-			countDirect(1, message);
+			countIfDirect(1, message);
 			this.waiting.add(message);
 		}
 		else if (size() < this.maxQueued) {
@@ -320,23 +320,23 @@ final class TopicReceiver extends ListenerQueue<Object> {
 	@Override
 	protected @Nullable Object poll() {
 		Object event = this.waiting.poll();
-		if (event instanceof GossipMessage message) {
-			countDirect(-1, message);
-		}
+		boolean isDirect = event instanceof GossipMessage message && countIfDirect(-1, message);
 		// Any event counts, because the direct messages may be far back in a backlog,
 		// but only they can make room for more bytes.
-		boolean isDirect = event instanceof GossipMessage message && message.kind() == GossipMessage.Kind.DIRECT;
 		if (event != null && !this.receipts.isEmpty() && (isDirect || this.directBytes < MAX_DIRECT_BYTES)) {
 			this.scheduler.execute(this.receipts.remove().reply);
 		}
 		return event;
 	}
 
-	private void countDirect(int sign, GossipMessage message) {
-		if (message.kind() == GossipMessage.Kind.DIRECT) {
-			this.directCount += sign;
-			this.directBytes += (long) sign * message.size();
+	/** Returns whether the message is a direct one. */
+	private boolean countIfDirect(int sign, GossipMessage message) {
+		if (message.kind() != GossipMessage.Kind.DIRECT) {
+			return false;
 		}
+		this.directCount += sign;
+		this.directBytes += (long) sign * message.size();
+		return true;
 	}
 
 	@Override
