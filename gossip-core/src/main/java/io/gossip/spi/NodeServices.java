@@ -123,6 +123,9 @@ public interface NodeServices {
 	 */
 	boolean isOwnershipUsed();
 
+	/** Returns whether this instance has scheduled jobs that it may have to run. */
+	boolean hasJobs();
+
 	/**
 	 * Adds a listener like {@link Ownership#subscribe}, but without making this instance
 	 * a candidate for keys.

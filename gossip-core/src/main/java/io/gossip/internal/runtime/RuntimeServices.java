@@ -22,6 +22,7 @@ import io.gossip.NodePhase;
 import io.gossip.OwnerChanged;
 import io.gossip.Subscription;
 import io.gossip.Topic;
+import io.gossip.config.Settings;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.feature.jobs.NodeJobs;
 import io.gossip.internal.support.Warning;
@@ -139,6 +140,11 @@ public final class RuntimeServices implements NodeServices {
 	@Override
 	public boolean isOwnershipUsed() {
 		return this.node.ownership().keys().isUsed();
+	}
+
+	@Override
+	public boolean hasJobs() {
+		return this.node.config().get(Settings.OWNERSHIP_ENABLED) && !this.runtime.diagnostics().jobs().isEmpty();
 	}
 
 	@Override

@@ -14,13 +14,13 @@ record BuiltInFeatures(GossipNode node) implements NodeParticipant {
 
 	@Override
 	public @Nullable String findHarmOfBeingAlone() {
-		if (hasJobs()) {
+		if (this.node.services().hasJobs()) {
 			return "It has scheduled jobs, and every replica would run all of them.";
 		}
 		if (hasSharedCaches()) {
 			return "It has shared caches, and every replica would miss the others' evictions.";
 		}
-		if (mayOwn() && this.node.services().isOwnershipUsed()) {
+		if (this.node.config().get(Settings.OWNERSHIP_ENABLED) && this.node.services().isOwnershipUsed()) {
 			return "It uses Ownership, and every replica would own all keys.";
 		}
 		return null;
@@ -28,15 +28,7 @@ record BuiltInFeatures(GossipNode node) implements NodeParticipant {
 
 	@Override
 	public boolean needsItsCluster() {
-		return hasJobs() || hasSharedCaches();
-	}
-
-	private boolean hasJobs() {
-		return mayOwn() && !this.node.diagnostics().jobs().isEmpty();
-	}
-
-	private boolean mayOwn() {
-		return this.node.config().get(Settings.OWNERSHIP_ENABLED);
+		return this.node.services().hasJobs() || hasSharedCaches();
 	}
 
 	private boolean hasSharedCaches() {

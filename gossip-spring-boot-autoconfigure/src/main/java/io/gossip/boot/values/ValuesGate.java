@@ -9,7 +9,6 @@ import io.gossip.boot.lifecycle.NodeParticipant;
 import io.gossip.boot.lifecycle.NodeStarter;
 import io.gossip.boot.properties.Deployment;
 import io.gossip.boot.properties.LifecycleProperties;
-import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.ValueLoading;
 import io.gossip.spi.ValueLoading.UnreadTable;
@@ -211,8 +210,7 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 		UnreadTable table = this.loading.unreadTable();
 		if (table != null && table.isDenied()) {
 			// Jobs have no default: without the table, nobody knows which are paused.
-			boolean needsTable = !this.startsWithDefaults || (this.node.config().get(Settings.OWNERSHIP_ENABLED)
-					&& !this.node.diagnostics().jobs().isEmpty());
+			boolean needsTable = !this.startsWithDefaults || this.node.services().hasJobs();
 			return (needsTable && Deployment.isCertain(this.environment)) ? table : null;
 		}
 		return (this.expectsValues && refusesDefaults()) ? findLack() : null;
