@@ -251,6 +251,26 @@ class PageModelIT {
 				""".formatted(first, second))).matches("failed,joined.*payments-1 is back.*payments-1 failed.*");
 	}
 
+	/** Each step is the kind of an event and the process, all at one address. */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					Joined b, Failed a, Failed b                     | FAILED  | Failed a, Joined b, Failed b
+					Joined a, Joined b, Failed a, Suspected b        | SUSPECT | Joined a, Failed a, Joined b, Suspected b
+					Joined b, Failed a, Joined c, Failed b           | ALIVE   | Failed a, Joined b, Failed b, Joined c
+					Joined b, Joined a, Failed a, Updated b          | ALIVE   | Joined a, Failed a, Joined b, Updated b
+					Joined a, Failed a, Joined a, Joined b, Failed a | ALIVE   | Joined a, Failed a, Joined a, Failed a, Joined b
+					""")
+	void theEventsOfEachProcessPrecedeTheJoinOfItsSuccessor(String steps, String lastState, String expected) {
+		assertThat(evaluate("""
+				const { name: member } = answer.members[1];
+				answer.events = '%s'.split(', ').map((step) => step.split(' '))
+					.map(([kind, id], i) => ({ kind, id, member, time: ago(5 - i) })).reverse();
+				Object.assign(answer.members[1], { id: answer.events.map(({ id }) => id).sort().at(-1), state: '%s' });
+				return read(answer).events.reverse().map(({ kind, id }) => `${kind} ${id}`).join(', ');
+				""".formatted(steps, lastState))).isEqualTo(expected);
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			context-path | /shop/actuator   | http://10.0.0.2:8080/shop/actuator/gossip

@@ -108,14 +108,19 @@ function withoutReplaced(members) {
 	return members.filter((member) => !isGone(member) || last.get(member.name) === member);
 }
 
-/** Puts the events of a name's earlier processes before the join of the running one, which this node may notice first. */
+/**
+ * Puts the events of a process before the join of its successor under the same name, which this node may notice first.
+ * The processes of a name follow each other in the order of their first joins, and the running one is the last.
+ */
 function inOrderOfProcesses({ members, events }) {
-	const running = new Map(members.filter(({ state }) => state === 'ALIVE').map((member) => [member.name, member]));
+	const joins = new Map(events.filter(({ kind }) => kind === 'Joined').map((join) => [join.id, join]));
+	const joinsOfName = Map.groupBy(joins.values(), ({ member }) => member);
+	const running = new Set(members.filter(({ state }) => state === 'ALIVE').map(({ id }) => id));
+	const rank = ({ id }) => (running.has(id) ? Infinity : Date.parse(joins.get(id)?.time) || 0);
 	return events.map((event) => {
-		const successor = running.get(event.member);
-		const join = successor?.id !== event.id && events.findLast(({ kind, id }) => kind === 'Joined' && id === successor?.id);
-		return join && Date.parse(join.time) <= Date.parse(event.time)
-			? { ...event, time: new Date(Date.parse(join.time) - 1).toISOString() } : event;
+		const successors = joinsOfName.get(event.member)?.filter((join) => rank(join) > rank(event)) ?? [];
+		const end = Math.min(...successors.map(({ time }) => Date.parse(time) - 1));
+		return end < Date.parse(event.time) ? { ...event, time: new Date(end).toISOString() } : event;
 	}).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
 }
 
