@@ -110,17 +110,17 @@ function withoutReplaced(members) {
 
 /**
  * Puts the events of a process before the join of its successor under the same name, which this node may notice first.
- * The processes of a name follow each other in the order of their first joins, and the running one is the last.
+ * A new node finds the processes of a name in any order, so the successor is the one that ends later or still runs.
  */
 function inOrderOfProcesses({ members, events }) {
 	const joins = new Map(events.filter(({ kind }) => kind === 'Joined').map((join) => [join.id, join]));
 	const joinsOfName = Map.groupBy(joins.values(), ({ member }) => member);
-	const running = new Set(members.filter(({ state }) => state === 'ALIVE').map(({ id }) => id));
-	const rank = ({ id }) => (running.has(id) ? Infinity : Date.parse(joins.get(id)?.time) || 0);
+	const ends = new Map([...events.map(({ id, time }) => [id, Date.parse(time)]).reverse(),
+		...members.filter(({ state }) => state === 'ALIVE').map(({ id }) => [id, Infinity])]);
 	return events.map((event) => {
-		const successors = joinsOfName.get(event.member)?.filter((join) => rank(join) > rank(event)) ?? [];
-		const end = Math.min(...successors.map(({ time }) => Date.parse(time) - 1));
-		return end < Date.parse(event.time) ? { ...event, time: new Date(end).toISOString() } : event;
+		const successors = joinsOfName.get(event.member)?.filter(({ id }) => ends.get(id) > ends.get(event.id)) ?? [];
+		const latest = Math.min(...successors.map(({ time }) => Date.parse(time) - 1));
+		return latest < Date.parse(event.time) ? { ...event, time: new Date(latest).toISOString() } : event;
 	}).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
 }
 
