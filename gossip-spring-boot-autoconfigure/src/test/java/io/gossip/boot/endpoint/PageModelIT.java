@@ -253,16 +253,15 @@ class PageModelIT {
 
 	/** Each step is the kind of an event and the process, all at one address. */
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-							Joined b, Failed a, Failed b                     | FAILED  | Failed a, Joined b, Failed b
-							Joined a, Joined b, Failed a, Suspected b        | SUSPECT | Joined a, Failed a, Joined b, Suspected b
-							Joined b, Failed a, Joined c, Failed b           | ALIVE   | Failed a, Joined b, Failed b, Joined c
-							Joined b, Joined a, Failed a, Updated b          | ALIVE   | Joined a, Failed a, Joined b, Updated b
-							Joined b, Joined a, Failed a, Failed b           | FAILED  | Joined a, Failed a, Joined b, Failed b
-					Joined b, Joined a, Failed a, Left b             | LEFT    | Joined a, Failed a, Joined b, Left b
-					Joined a, Failed a, Joined a, Joined b, Failed a | ALIVE   | Joined a, Failed a, Joined a, Failed a, Joined b
-							""")
+	@CsvSource(delimiter = '|', textBlock = """
+			Joined b, Failed a, Failed b | FAILED | Failed a, Joined b, Failed b
+			Joined a, Joined b, Failed a, Suspected b | SUSPECT | Joined a, Failed a, Joined b, Suspected b
+			Joined b, Failed a, Joined c, Failed b | ALIVE | Failed a, Joined b, Failed b, Joined c
+			Joined b, Joined a, Failed a, Updated b | ALIVE | Joined a, Failed a, Joined b, Updated b
+			Joined b, Joined a, Failed a, Failed b | FAILED | Joined a, Failed a, Joined b, Failed b
+			Joined b, Joined a, Failed a, Left b | LEFT | Joined a, Failed a, Joined b, Left b
+			Failed a, Joined a, Joined b, Failed a | ALIVE | Failed a, Joined a, Failed a, Joined b
+			""")
 	void theEventsOfEachProcessPrecedeTheJoinOfItsSuccessor(String steps, String lastState, String expected) {
 		assertThat(evaluate("""
 				const { name: member } = answer.members[1];
