@@ -113,12 +113,11 @@ function withoutReplaced(members) {
  * A new node finds the processes of a name in any order, so the successor is the one that ends later or still runs.
  */
 function inOrderOfProcesses({ members, events }) {
-	const joins = new Map(events.filter(({ kind }) => kind === 'Joined').map((join) => [join.id, join]));
-	const joinsOfName = Map.groupBy(joins.values(), ({ member }) => member);
+	const firstJoins = [...new Map(events.filter(({ kind }) => kind === 'Joined').map((join) => [join.id, join])).values()];
 	const ends = new Map([...events.map(({ id, time }) => [id, Date.parse(time)]).reverse(),
 		...members.filter(({ state }) => state === 'ALIVE').map(({ id }) => [id, Infinity])]);
 	return events.map((event) => {
-		const successors = joinsOfName.get(event.member)?.filter(({ id }) => ends.get(id) > ends.get(event.id)) ?? [];
+		const successors = firstJoins.filter(({ id, member }) => member === event.member && ends.get(id) > ends.get(event.id));
 		const latest = Math.min(...successors.map(({ time }) => Date.parse(time) - 1));
 		return latest < Date.parse(event.time) ? { ...event, time: new Date(latest).toISOString() } : event;
 	}).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
