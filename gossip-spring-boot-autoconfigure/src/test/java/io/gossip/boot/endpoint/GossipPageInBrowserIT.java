@@ -141,16 +141,12 @@ class GossipPageInBrowserIT {
 	@SuppressWarnings("try") // an instance is stopped early
 	void aCrashStaysInItsLaneAndAReplacementAtItsAddressEndsTheNextFailure() {
 		String service = "--spring.application.name=orders";
-		// Without the bystander, a crash that looks like silence would isolate the node.
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES, service);
-				ConfigurableApplicationContext bystander = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
-						TestNode.seed(one), "--spring.application.name=billing");
 				ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
 						TestNode.seed(one), service);
 				ConfigurableApplicationContext three = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
 						TestNode.seed(one), service)) {
-			TestNode.awaitAlive(bystander, 4);
-			TestNode.awaitAlive(one, 4);
+			TestNode.awaitAlive(one, 3);
 			String port = "--gossip.transport.port=" + TestNode.cluster(two).localMember().address().port();
 			open(one);
 			two.close();
@@ -159,14 +155,14 @@ class GossipPageInBrowserIT {
 			browser.await("#headline.failed h2", " failed");
 			try (ConfigurableApplicationContext four = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
 					TestNode.seed(one), service, port)) {
-				browser.await("#headline.alive", "All 3 members are healthy");
+				browser.await("#headline.alive", "All 2 members are healthy");
 				TestNode.crash(four, one);
 				browser.await("#headline.failed h2", " failed");
 			}
 			try (ConfigurableApplicationContext five = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
 					TestNode.seed(one), service, port)) {
-				TestNode.awaitAlive(five, 3);
-				browser.await("#headline.alive", "All 3 members are healthy");
+				TestNode.awaitAlive(five, 2);
+				browser.await("#headline.alive", "All 2 members are healthy");
 				assertThat(browser.evaluate("document.querySelectorAll('#times > svg .symbol.failed').length").asInt())
 					.isEqualTo(2);
 				browser.save(SCREENS.resolve("live-same-address.png"), false);

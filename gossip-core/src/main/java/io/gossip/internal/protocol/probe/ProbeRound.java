@@ -75,6 +75,9 @@ final class ProbeRound {
 	/** Whether the target's host refused a new connection after that. */
 	boolean refused;
 
+	/** Whether the probe began before that close, so that its answer may be older too. */
+	boolean predatesClose;
+
 	int helperCount;
 
 	/** One bit for each helper that has reported that the target is silent. */
@@ -94,6 +97,7 @@ final class ProbeRound {
 		this.connectionPings = 0;
 		this.closed = false;
 		this.refused = false;
+		this.predatesClose = false;
 		this.helperCount = 0;
 		this.nackedHelpers = 0;
 	}
