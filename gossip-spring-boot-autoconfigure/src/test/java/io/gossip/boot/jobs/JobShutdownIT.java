@@ -1,14 +1,17 @@
 package io.gossip.boot.jobs;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
+import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -19,9 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -33,9 +41,10 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class JobShutdownIT {
 
-	private static ConfigurableApplicationContext start(Class<? extends Job> job, String timeout) {
+	private static ConfigurableApplicationContext start(Class<? extends Job> job, String timeout, Class<?>... others) {
 		return TestNode.application(job)
 			.sources(WithJobs.class)
+			.sources(others)
 			.web(WebApplicationType.NONE)
 			.run("--gossip.enabled=false", "--spring.lifecycle.timeout-per-shutdown-phase=" + timeout);
 	}
@@ -66,6 +75,28 @@ class JobShutdownIT {
 		context.close();
 		assertThat(job.wasInterrupted.get(1, TimeUnit.MINUTES)).isTrue();
 		assertThat(output).containsOnlyOnce("has given up waiting for the work on ").contains("'import' after 300 ms");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Declared.class, Guarded.class, Leading.class })
+	void noBeanIsStoppedUnderRunningWork(Class<? extends Job> type, CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext context = start(type, "10m", Clients.class);
+		Job job = context.getBean(type);
+		Collection<Client> clients = context.getBeansOfType(Client.class).values();
+		job.started.get(1, TimeUnit.MINUTES);
+		FutureTask<Void> closed = new FutureTask<>(context::close, null);
+		Thread closing = Thread.ofPlatform().start(closed);
+		try {
+			await().atMost(Duration.ofMinutes(1))
+				.until(() -> output.getOut().contains("The shutdown waits up to")
+						&& closing.getState() == Thread.State.TIMED_WAITING);
+			assertThat(clients).hasSize(3).allMatch(Client::isRunning);
+		}
+		finally {
+			job.mayReturn.countDown();
+			closed.get(1, TimeUnit.MINUTES);
+		}
+		assertThat(clients).noneMatch(Client::isRunning);
 	}
 
 	@ParameterizedTest
@@ -140,6 +171,84 @@ class JobShutdownIT {
 		@Scheduled(fixedDelay = 20)
 		void run() {
 			this.ownership.runIfOwner("import", this::work);
+		}
+
+	}
+
+	/** Works while it hands over its key. */
+	static class Leading extends Job {
+
+		private final Ownership ownership;
+
+		Leading(Ownership ownership) {
+			this.ownership = ownership;
+		}
+
+		@EventListener(ApplicationReadyEvent.class)
+		void ready() {
+			this.ownership.watch("import");
+		}
+
+		@EventListener
+		void moved(OwnerChanged change) {
+			if (change.isLocal()) {
+				super.started.complete(null);
+			}
+			else if (super.started.isDone()) {
+				work();
+			}
+		}
+
+	}
+
+	static class Clients {
+
+		@Bean
+		Client inTheDefaultPhase() {
+			return new Client(SmartLifecycle.DEFAULT_PHASE);
+		}
+
+		@Bean
+		Client inThePhaseOfKafka() {
+			return new Client(Integer.MAX_VALUE - 100);
+		}
+
+		@Bean
+		@DependsOn("inTheDefaultPhase")
+		Client inALowPhase() {
+			return new Client(0);
+		}
+
+	}
+
+	static class Client implements SmartLifecycle {
+
+		private final int phase;
+
+		private volatile boolean isRunning;
+
+		Client(int phase) {
+			this.phase = phase;
+		}
+
+		@Override
+		public int getPhase() {
+			return this.phase;
+		}
+
+		@Override
+		public void start() {
+			this.isRunning = true;
+		}
+
+		@Override
+		public void stop() {
+			this.isRunning = false;
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.isRunning;
 		}
 
 	}
