@@ -47,7 +47,9 @@ public @interface ClusterScheduled {
 
 	/**
 	 * The time zone of {@link #cron}, such as {@code Europe/Berlin}. The default is that
-	 * of the JVM, which must then be the same on all instances.
+	 * of the JVM, which must then be the same on all instances. When the clocks change,
+	 * an expression that names its hours and fires once in each follows the wall clock: a
+	 * skipped time runs when the clocks jump, and a repeated one runs once.
 	 */
 	String zone() default "";
 

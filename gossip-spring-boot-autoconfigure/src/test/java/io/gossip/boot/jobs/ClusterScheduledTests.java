@@ -187,9 +187,9 @@ class ClusterScheduledTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2026-03-28T12:00:00Z,2026-03-30T00:30:00Z,2026-03-31T00:30:00Z",
-			"2026-10-24T12:00:00Z,2026-10-25T00:30:00Z,2026-10-25T01:30:00Z" })
-	void daylightSavingTimeSkipsOrRepeatsALocalTimeAsInSpring(Instant now, Instant first, Instant second) {
+	@CsvSource({ "2026-03-28T12:00:00Z,2026-03-29T01:00:00Z,2026-03-30T00:30:00Z",
+			"2026-10-24T12:00:00Z,2026-10-25T00:30:00Z,2026-10-26T01:30:00Z" })
+	void aNightlyJobRunsOnceInTheNightInWhichTheClocksChange(Instant now, Instant first, Instant second) {
 		SimulatedNode node = this.applications.world().node(0);
 		node.setClockOffset(Duration.between(EPOCH, now));
 		ConfigurableApplicationContext context = start(Reports.class, "--cron=0 30 2 * * *", "--zone=Europe/Berlin");
@@ -298,7 +298,9 @@ class ClusterScheduledTests {
 	@CsvSource({ "0 0 3 * * *, 2025-12-30T14:51:17Z, 2025-12-30T02:00:00Z",
 			"0 0 3 * * *, 2025-12-30T02:00:00.001Z, 2025-12-30T02:00:00Z",
 			"0 0 3 * * *, 2025-07-01T00:59:59Z, 2025-06-30T01:00:00Z",
-			"0 30 2 * * *, 2025-10-26T01:45:00Z, 2025-10-26T01:30:00Z",
+			"0 30 2 * * *, 2025-10-26T01:30:00Z, 2025-10-26T00:30:00Z",
+			"0 30 2 * * *, 2025-03-30T01:30:00Z, 2025-03-30T01:00:00Z",
+			"0 30 * * * *, 2025-10-26T01:45:00Z, 2025-10-26T01:30:00Z",
 			"0 0 0 29 2 *, 2025-12-30T00:00:00Z, 2024-02-28T23:00:00Z",
 			"*/20 * * 1 6 *, 2025-06-01T10:00:39Z, 2025-06-01T10:00:20Z" })
 	void aTimeThatTheCronNeverProducesIsRefusedWithTheNearestEarlierOne(String cron, Instant typed, Instant meant) {

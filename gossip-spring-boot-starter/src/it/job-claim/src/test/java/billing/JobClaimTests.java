@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +40,6 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import org.springframework.scheduling.support.CronExpression;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
@@ -285,16 +283,6 @@ class JobClaimTests {
 		runs.claimAndCommit("billing", Instant.parse("2099-01-01T02:00:00Z"));
 		assertThat(runs.claimAndCommit("billing", TIME)).isFalse();
 		assertThat(log).containsPattern("Skipping billing for " + TIME + ".* 2099-01-01");
-	}
-
-	@Test
-	void anHourThatDaylightSavingRepeatsIsClaimedTwice() {
-		JobRuns runs = run("--cron=-").getBean(JobRuns.class);
-		CronExpression cron = CronExpression.parse("0 30 2 * * *");
-		ZonedDateTime first = cron.next(ZonedDateTime.parse("2026-10-25T00:00+02:00[Europe/Berlin]"));
-		ZonedDateTime second = cron.next(first);
-		assertThat(second.toLocalDateTime()).isEqualTo(first.toLocalDateTime());
-		assertThat(List.of(first, second)).allMatch((time) -> runs.claimAndCommit("billing", time.toInstant()));
 	}
 
 	@Test
