@@ -45,6 +45,14 @@ class HiddenInstanceIT {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "--spring.cloud.discovery.enabled=false", "--gossip.discovery.enabled=false" })
+	void turningDiscoveryOffDoesNotHideAnInstance(String setting) {
+		try (ConfigurableApplicationContext worker = TestNode.web(Worker.class, setting)) {
+			assertThat(TestNode.cluster(worker).view().instancesOf("application")).hasSize(1);
+		}
+	}
+
 	@Test
 	void theEndpointsShowWhetherAHiddenInstanceIsOutOfService() throws Exception {
 		try (ConfigurableApplicationContext worker = TestNode.web(Worker.class, HIDDEN, SETTLING, EXPOSED)) {
