@@ -57,12 +57,12 @@ final class FairQueue {
 	}
 
 	/**
-	 * Returns whether a publisher's backlog may grow. It can always take the place of
-	 * what the listeners have just taken, however little of the budget is free. If they
-	 * first had to work off the difference, the publisher would see no progress, and
-	 * leave them behind.
+	 * Renews the limit of a publisher's backlog, and returns whether it may grow. If not,
+	 * {@code onRoom} will run. A backlog can always take the place of what the listeners
+	 * have just taken, however little of the budget is free. If they first had to work
+	 * off the difference, the publisher would see no progress, and leave them behind.
 	 */
-	boolean hasRoom(Member publisher) {
+	boolean requestRoom(Member publisher) {
 		Backlog backlog = this.backlogs.get(publisher.id());
 		if (backlog == null) {
 			return true;

@@ -18,12 +18,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Flow control for one topic. Its {@link PublishBuffer} gets as credit what is free of a
- * window of messages that some subscriber has not taken. The calls of a
- * {@linkplain BurstDetector burst} that find the window full wait in line with their
- * messages, and the first is published when each subscriber has taken another step. One
- * that falls a second short of a minimum rate is <em>left behind</em>, and the topic has
- * no credit until that one has caught up. Only the node thread calls the methods.
+ * Flow control for one topic. It keeps a {@linkplain BurstDetector burst} from outrunning
+ * the subscribers, and never makes any other call wait. Only the node thread calls the
+ * methods.
+ *
+ * <p>
+ * The published bytes are divided into {@linkplain Step steps} of 16 KB. The
+ * <em>window</em> begins at the last step that all subscribers have taken, and what is
+ * free of it is the <em>credit</em> of the {@link PublishBuffer}, within which a call
+ * returns without coming here. A call without credit is {@linkplain #submit submitted},
+ * and finds the topic in one of three states:
+ * <ul>
+ * <li><b>Flowing:</b> the line is empty and the window has room. The call is published at
+ * once, and renews the credit: to the free window for a burst, and to at most 64 KB
+ * otherwise.
+ * <li><b>Waiting:</b> the window is full, and the calls of a burst are in {@link #line}.
+ * The first is published when every subscriber has taken the {@link #awaited} step, for
+ * which they are polled every 10 ms. Other calls are published at once.
+ * <li><b>Left behind:</b> a subscriber has missed the minimum rate, or is so far back that
+ * it has lost messages. The line no longer waits for it, but it keeps the window full, so
+ * that every call comes here. It is forgiven once it is within 512 KB.
+ * </ul>
+ *
+ * <p>
+ * The minimum rate rises with the line, so that a slow subscriber cannot block many
+ * requests. A subscriber is left behind when the line's <em>debt</em>, which
+ * {@link #waitPolls} counts, reaches a second:
+ *
+ * <pre>
+ * rate = clamp(bytes in line, 16 KB, 64 KB) per second
+ * debt = max(0, debt + time waited - bytes taken / rate)
+ * </pre>
+ *
+ * <p>
+ * These invariants hold after each call of a method:
+ * <ul>
+ * <li>The line is served in order. A call in it has published nothing, and is a blocked
+ * thread, so the line holds one message for each thread.
+ * <li>While the line is not empty, there is no credit, and a poll is planned.
+ * <li>Time is counted in polls, so that a stall of this node blames no subscriber.
+ * </ul>
+ *
+ * <p>
+ * An asynchronous burst needs no credit and never enters the line. Only its
+ * {@link #stages} wait, until the subscribers are within 512 KB or for ten polls.
  */
 final class FlowController {
 
@@ -41,18 +79,14 @@ final class FlowController {
 	/** A subscriber that is further behind has already lost messages. */
 	private static final int MAX_LAG_BYTES = MessageBudget.MAX_BYTES / 2 + History.MAX_BYTES;
 
-	/**
-	 * A subscriber must take as many bytes a second as wait in line, but at least one
-	 * step and at most this many. A slower one is left behind, so that it does not block
-	 * many requests.
-	 */
+	/** The upper bound of the minimum rate, in steps per second. */
 	private static final int MAX_OWED_STEPS = 4;
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.topics");
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	/** Waits are counted in polls, so that a stall of this node blames no subscriber. */
+	/** The debt of about a second, at which a subscriber is left behind. */
 	private static final int MAX_WAIT_POLLS = 98;
 
 	/** A burst is over when none of its calls has lacked credit for this long. */
@@ -267,8 +301,7 @@ final class FlowController {
 
 	/**
 	 * Returns whether the first call of the line may run. One step is enough for it even
-	 * if the window is overfull, so that only a lack of progress leaves a subscriber
-	 * behind.
+	 * if the window is overfull, so that a subscriber is judged only by its rate.
 	 */
 	private boolean mayProceed() {
 		if (findFreeBytes() >= STEP_BYTES) {

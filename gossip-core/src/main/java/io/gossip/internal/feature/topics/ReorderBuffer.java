@@ -225,8 +225,8 @@ final class ReorderBuffer {
 		countEarly(-this.earlyBytes);
 	}
 
-	private boolean hasRoom() {
-		return this.topicReceiver.hasRoom(this.publisher);
+	private boolean requestRoom() {
+		return this.topicReceiver.requestRoom(this.publisher);
 	}
 
 	private void deliverWhile(BooleanSupplier hasRoom) {
@@ -237,13 +237,13 @@ final class ReorderBuffer {
 	}
 
 	private void proceed(boolean mayFetchNow) {
-		deliverWhile(this::hasRoom);
+		deliverWhile(this::requestRoom);
 		if (this.next >= this.known) {
 			this.spacing = 1;
 			return;
 		}
 		if (mayFetchNow && !this.isFetching && this.next >= this.replayEnd && !this.early.containsKey(this.next)
-				&& hasRoom()) {
+				&& requestRoom()) {
 			fetch();
 		}
 		if (!this.isTimerSet) {
@@ -260,7 +260,7 @@ final class ReorderBuffer {
 		if (this.isClosed) {
 			return;
 		}
-		if (this.next == nextBefore && this.next < this.known && !this.early.containsKey(this.next) && hasRoom()) {
+		if (this.next == nextBefore && this.next < this.known && !this.early.containsKey(this.next) && requestRoom()) {
 			if (this.fetches < MAX_FETCHES) {
 				retry();
 			}

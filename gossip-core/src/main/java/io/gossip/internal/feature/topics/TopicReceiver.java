@@ -189,8 +189,8 @@ final class TopicReceiver extends ListenerQueue<Object> {
 		}
 	}
 
-	synchronized boolean hasRoom(Member publisher) {
-		return this.waiting.hasRoom(publisher);
+	synchronized boolean requestRoom(Member publisher) {
+		return this.waiting.requestRoom(publisher);
 	}
 
 	/**
@@ -209,7 +209,7 @@ final class TopicReceiver extends ListenerQueue<Object> {
 	/** Queues the first of some messages, and returns how many had room. */
 	synchronized int deliverWhileRoom(Member publisher, List<byte[]> payloads) {
 		int count = 0;
-		while (count < payloads.size() && hasRoom(publisher)) {
+		while (count < payloads.size() && requestRoom(publisher)) {
 			deliver(publisher, payloads.get(count++));
 		}
 		return count;

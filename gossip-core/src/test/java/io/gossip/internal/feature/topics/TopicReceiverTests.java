@@ -30,9 +30,9 @@ class TopicReceiverTests {
 		});
 		Member publisher = Member.of("orders-1", "10.0.0.7:7946");
 		this.topicReceiver.deliver(publisher, new byte[2 << 20]);
-		assertThat(this.topicReceiver.hasRoom(publisher)).isFalse();
+		assertThat(this.topicReceiver.requestRoom(publisher)).isFalse();
 		this.time.runDue();
-		assertThat(this.topicReceiver.hasRoom(publisher)).isTrue();
+		assertThat(this.topicReceiver.requestRoom(publisher)).isTrue();
 	}
 
 	@Test
