@@ -42,8 +42,9 @@ public interface Topic<T> {
 	 * its thread is 128 KB ahead of 2 MB a second, or all other threads of the topic
 	 * together are 4 MB ahead of 8 MB a second, where each message counts 100 bytes
 	 * extra. Such calls wait in turn for a subscriber that is more than about 2 MB
-	 * behind. One that falls a second short of a minimum rate, which is 16 KB a second and
-	 * up to 64 KB if many calls wait, is left behind and may lose messages. {@link #publishAsync} never blocks.
+	 * behind. One that falls a second short of a minimum rate, which is 16 KB a second
+	 * and up to 64 KB if many calls wait, is left behind and may lose messages.
+	 * {@link #publishAsync} never blocks.
 	 *
 	 * <p>
 	 * With up to 64 other members, each of them gets the message over TCP. In a larger
@@ -53,6 +54,8 @@ public interface Topic<T> {
 	 * when encoded, less 64 bytes and the length of the topic's name
 	 * @throws IllegalArgumentException if the payload is too large
 	 * @throws IllegalStateException if the node has not joined, or has left
+	 * @throws GossipException if the thread is interrupted, with a message that says
+	 * whether the call may still take effect
 	 */
 	void publish(T payload);
 

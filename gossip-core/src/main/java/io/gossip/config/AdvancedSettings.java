@@ -293,8 +293,9 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-queued-broadcasts", 256, 4, 4096));
 
 	/**
-	 * Maximum number of messages that were sent to this member alone, and wait for the
-	 * slow listeners of one topic. The senders of further ones wait.
+	 * Number of messages sent to this member alone that may wait for the slow listeners
+	 * of one topic before their senders wait. While the listeners also work off published
+	 * messages, more are accepted, up to 16 MB with 100 bytes extra for each.
 	 */
 	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
 			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));

@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The messages and reports of one topic that wait for its listeners. Each member,
- * including this one, has a backlog of its own, and the backlogs are served round-robin,
- * one step of {@link FlowController} at a time, so that every publisher sees progress for
- * as long as the listeners work. The lock of the {@link TopicReceiver} guards it.
+ * including this one, has a backlog of its own. The listeners get the events in the order
+ * of arrival, until a publisher is so far ahead that it may be waiting for them. The
+ * backlogs are then served round-robin, one step of {@link FlowController} at a time, so
+ * that every publisher sees progress for as long as the listeners work. The lock of the
+ * {@link TopicReceiver} guards it.
  */
 final class FairQueue {
+
+	/** A burst waits for this node's own listeners once they are this far behind. */
+	static final int MAX_OWN_LAG_BYTES = 768 << 10;
 
 	/** How far a publisher may be ahead of the listeners before its bursts wait. */
 	private static final int MAX_BACKLOG_BYTES = 2 << 20;
@@ -33,6 +38,8 @@ final class FairQueue {
 	private final Runnable onRoom;
 
 	private int size;
+
+	private long arrivals;
 
 	/** How many bytes the first backlog has delivered in its turn. */
 	private long turnBytes;
@@ -90,9 +97,9 @@ final class FairQueue {
 	void merge(MessagesMissed report) {
 		NodeId member = this.backlogs.containsKey(senderOf(report)) ? senderOf(report) : null;
 		Backlog backlog = this.backlogs.get(member);
-		if (backlog != null && backlog.events.peekLast() instanceof MessagesMissed) {
+		if (backlog != null && backlog.events.getLast().event instanceof MessagesMissed) {
 			backlog.events.removeLast();
-			backlog.events.add(new MessagesMissed(report.topic(), report.cause(), null));
+			backlog.events.add(new Arrival(this.arrivals++, new MessagesMissed(report.topic(), report.cause(), null)));
 		}
 		else {
 			add(member, report);
@@ -106,17 +113,17 @@ final class FairQueue {
 
 	private void add(@Nullable NodeId member, Object event) {
 		Backlog backlog = this.backlogs.computeIfAbsent(member, Backlog::new);
-		backlog.events.add(event);
+		backlog.events.add(new Arrival(this.arrivals++, event));
 		count(1, backlog, event);
 	}
 
-	/** Removes the first event of the member whose turn it is. */
+	/** Removes the event that the listeners get next. */
 	@Nullable Object poll() {
 		if (this.size == 0) {
 			return null;
 		}
-		Backlog backlog = this.backlogs.sequencedValues().getFirst();
-		Object event = backlog.events.removeFirst();
+		Backlog backlog = nextBacklog();
+		Object event = backlog.events.removeFirst().event;
 		count(-1, backlog, event);
 		this.turnBytes += costOf(event);
 		if (backlog.events.isEmpty()) {
@@ -134,6 +141,24 @@ final class FairQueue {
 		return event;
 	}
 
+	/**
+	 * Returns the backlog with the oldest event or, if a publisher may be waiting, the
+	 * one whose turn it is.
+	 */
+	private Backlog nextBacklog() {
+		Backlog first = this.backlogs.sequencedValues().getFirst();
+		Backlog oldest = first;
+		for (Backlog backlog : this.backlogs.values()) {
+			if (backlog.wasFull || backlog.bytes > MAX_OWN_LAG_BYTES) {
+				return first;
+			}
+			if (backlog.events.getFirst().number < oldest.events.getFirst().number) {
+				oldest = backlog;
+			}
+		}
+		return oldest;
+	}
+
 	private void count(int sign, Backlog backlog, Object event) {
 		this.size += sign;
 		this.budget.count(sign * costOf(event));
@@ -142,15 +167,19 @@ final class FairQueue {
 		}
 	}
 
-	private static long costOf(Object event) {
+	/** Returns the memory that an event takes while it waits. */
+	static long costOf(Object event) {
 		return History.ENTRY_BYTES + ((event instanceof GossipMessage message) ? message.size() : 0L);
+	}
+
+	private record Arrival(long number, Object event) {
 	}
 
 	private static final class Backlog {
 
 		private final @Nullable NodeId member;
 
-		private final Deque<Object> events = new ArrayDeque<>();
+		private final Deque<Arrival> events = new ArrayDeque<>();
 
 		/** The size of the published messages. Direct ones have a limit of their own. */
 		private long bytes;

@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
  * <li><b>Waiting:</b> the window is full, and the calls of a burst are in {@link #line}.
  * The first is published when every subscriber has taken the {@link #awaited} step, for
  * which they are polled every 10 ms. Other calls are published at once.
- * <li><b>Left behind:</b> a subscriber has missed the minimum rate, or is so far back that
- * it has lost messages. The line no longer waits for it, but it keeps the window full, so
- * that every call comes here. It is forgiven once it is within 512 KB.
+ * <li><b>Left behind:</b> a subscriber has missed the minimum rate, or is so far back
+ * that it has lost messages. The line no longer waits for it, but it keeps the window
+ * full, so that every call comes here. It is forgiven once it is within 512 KB.
  * </ul>
  *
  * <p>

@@ -63,11 +63,15 @@ final class TopicHandle<T> implements Topic<T> {
 
 	@Override
 	public void publishToAll(T payload) {
+		checkNotInterrupted();
+		publish(encode(payload), /* isToAll= */ true);
+	}
+
+	private void checkNotInterrupted() {
 		if (Thread.currentThread().isInterrupted()) {
 			throw new GossipException(
 					"The message for " + this + " was not published, because the thread is interrupted");
 		}
-		publish(encode(payload), /* isToAll= */ true);
 	}
 
 	private void publish(byte[] bytes, boolean isToAll) {
@@ -79,6 +83,10 @@ final class TopicHandle<T> implements Topic<T> {
 		BurstDetector burst = findBurst(buffer, bytes);
 		if (buffer.offer(bytes, isToAll)) {
 			return;
+		}
+		if (burst != null) {
+			// Such a thread would not wait, so its messages would pile up in the line.
+			checkNotInterrupted();
 		}
 		Runnable publication = () -> publisher().publish(this.topicReceiver, buffer,
 				PublishBuffer.Batch.of(bytes, isToAll));

@@ -34,14 +34,11 @@ final class TopicReceiver extends ListenerQueue<Object> {
 
 	private static final int MAX_DIRECT_BYTES = 1 << 24;
 
-	/** A burst waits for this node's own listeners once they are this far behind. */
-	private static final int MAX_OWN_LAG_BYTES = 768 << 10;
-
 	/**
 	 * Own messages cannot be fetched again, so even a spent budget has room for that lag
 	 * and the window that follows it.
 	 */
-	private static final int MIN_OWN_ROOM_BYTES = 2 * MAX_OWN_LAG_BYTES;
+	private static final int MIN_OWN_ROOM_BYTES = 2 * FairQueue.MAX_OWN_LAG_BYTES;
 
 	private final String name;
 
@@ -249,7 +246,7 @@ final class TopicReceiver extends ListenerQueue<Object> {
 	 * messages.
 	 */
 	boolean isBehindItself(long newestBytes) {
-		return backlogBytes(this.messenger.self()) - newestBytes > MAX_OWN_LAG_BYTES;
+		return backlogBytes(this.messenger.self()) - newestBytes > FairQueue.MAX_OWN_LAG_BYTES;
 	}
 
 	/**
@@ -286,7 +283,7 @@ final class TopicReceiver extends ListenerQueue<Object> {
 			receipt.run();
 		}
 		else {
-			this.receipts.add(new Receipt(receipt, payload.length));
+			this.receipts.add(new Receipt(receipt, History.ENTRY_BYTES + payload.length));
 		}
 		return publish(new GossipMessage(sender, this.name, payload, GossipMessage.Kind.DIRECT));
 	}
@@ -335,7 +332,7 @@ final class TopicReceiver extends ListenerQueue<Object> {
 			return false;
 		}
 		this.directCount += sign;
-		this.directBytes += (long) sign * message.size();
+		this.directBytes += sign * FairQueue.costOf(message);
 		return true;
 	}
 

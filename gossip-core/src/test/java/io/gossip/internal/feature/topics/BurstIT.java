@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Bursts that exceed what a real connection lets wait. */
 class BurstIT {
@@ -104,6 +105,32 @@ class BurstIT {
 		Thread.currentThread().interrupt();
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> topic.publish(new byte[0]));
 		assertThat(Thread.interrupted()).isTrue();
+	}
+
+	@Test
+	void anInterruptedLoopThatGoesOnLeavesNoMessagesWaiting() throws Exception {
+		Topic<byte[]> topic = this.subscriber.cluster().topic("prices", Codec.bytes());
+		AtomicInteger heard = new AtomicInteger();
+		CompletableFuture<Integer> last = new CompletableFuture<>();
+		this.publisher.cluster().topic("prices", Codec.bytes()).subscribe((message) -> {
+			if (message.payload().length > 0) {
+				heard.incrementAndGet();
+			}
+			else {
+				last.complete(heard.get());
+			}
+		});
+		this.subscriberLoop.execute(this.thawed::join);
+		Thread.currentThread().interrupt();
+		long refused = IntStream.range(0, 1000)
+			.mapToObj((_) -> catchThrowable(() -> topic.publish(new byte[60_000])))
+			.filter((failure) -> failure.getMessage().contains("was not published"))
+			.count();
+		assertThat(Thread.interrupted()).isTrue();
+		this.thawed.complete(null);
+		topic.publish(new byte[0]);
+		assertThat(refused).isGreaterThan(500);
+		assertThat(Eventually.result(last) + refused).isEqualTo(1000);
 	}
 
 	@Test

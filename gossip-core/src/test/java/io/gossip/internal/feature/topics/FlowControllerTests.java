@@ -95,7 +95,7 @@ class FlowControllerTests {
 				calls.add(submit("burst", true));
 			}
 			this.subscriber.takenBytes += rate * KB / 100;
-			this.time.advance(Duration.ofMillis(10));
+			this.time.run(Duration.ofMillis(10));
 		}
 		long lagBytes = (long) this.published.size() * MESSAGE_BYTES - this.subscriber.takenBytes;
 		assertThat(lagBytes > 600 * KB).isEqualTo(isLeftBehind);
@@ -116,9 +116,9 @@ class FlowControllerTests {
 	void aSubscriberThatWasLeftBehindIsWaitedForAgainOnceItHasCaughtUp() {
 		publish(512);
 		CompletableFuture<Void> call = submit("burst", true);
-		this.time.advance(Duration.ofMillis(900));
+		this.time.run(Duration.ofMillis(900));
 		assertThat(call).isNotDone();
-		this.time.advance(Duration.ofMillis(100));
+		this.time.run(Duration.ofMillis(100));
 		assertThat(call).isDone();
 		assertThat(submit("burst", true)).isDone();
 		assertThat(hasCredit(1)).isFalse();
