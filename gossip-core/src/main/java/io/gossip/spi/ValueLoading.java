@@ -32,10 +32,11 @@ public interface ValueLoading {
 	void retryValueTable();
 
 	/**
-	 * Tries for three seconds to read the table of values, without starting the node.
-	 * @return true also if there is no table
+	 * Tries for three seconds to read the table of values, without starting the node. If
+	 * that starts within ten seconds, it uses the result instead of reading again.
+	 * @return whether the table was read, or there is none
 	 */
-	boolean isValueTableReadable();
+	boolean prefetchValueTable();
 
 	/**
 	 * Says that values can be changed at any time. If the running node saves them in a

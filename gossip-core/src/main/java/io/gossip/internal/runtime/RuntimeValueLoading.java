@@ -54,8 +54,8 @@ record RuntimeValueLoading(NodeRuntime runtime) implements ValueLoading {
 	}
 
 	@Override
-	public boolean isValueTableReadable() {
-		return this.runtime.components.valueStoreLocations().isTableReadable(this.runtime.config(), scheduler());
+	public boolean prefetchValueTable() {
+		return this.runtime.components.valueStoreLocations().prefetchTable(this.runtime.config(), scheduler());
 	}
 
 	@Override

@@ -8,10 +8,10 @@ import io.gossip.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 
 /**
  * The beans through which an application waits for the cluster values, and uses them.
@@ -38,8 +38,8 @@ public final class ValuesConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	ValuesGate gossipValuesGate(GossipNode node, NodeStarter starter, LifecycleProperties properties,
-			Environment environment) {
-		return new ValuesGate(node, starter, properties, environment);
+			ApplicationContext context) {
+		return new ValuesGate(node, starter, properties, context);
 	}
 
 }

@@ -1,5 +1,9 @@
 package io.gossip.boot.values;
 
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.Internal;
 import io.gossip.NodePhase;
@@ -17,10 +21,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
+import org.springframework.core.ResolvableType;
 
 /**
  * Holds the application back until the node has the cluster values, because the defaults
@@ -29,9 +37,10 @@ import org.springframework.core.env.Environment;
  * does not start if the table is denied.
  *
  * <p>
- * An instance that injects flags is checked when all beans exist, so that migrations have
- * run, and before the web server and message listeners start. Every instance is checked
- * again before its runners, and before it accepts traffic.
+ * An instance that injects flags, or listens for their changes, is checked when all beans
+ * exist, so that migrations have run, and before the web server and message listeners
+ * start. Every instance is checked again before its runners, and before it accepts
+ * traffic.
  *
  * @hidden
  */
@@ -46,7 +55,7 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 
 	private final boolean startsWithDefaults;
 
-	private final Environment environment;
+	private final ApplicationContext context;
 
 	private final ClusterValues values;
 
@@ -59,12 +68,12 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 
 	private volatile boolean mayRead;
 
-	ValuesGate(GossipNode node, NodeStarter starter, LifecycleProperties properties, Environment environment) {
+	ValuesGate(GossipNode node, NodeStarter starter, LifecycleProperties properties, ApplicationContext context) {
 		this.node = node;
 		this.loading = node.services().valueLoading();
 		this.starter = starter;
 		this.startsWithDefaults = properties.startsWithDefaults();
-		this.environment = environment;
+		this.context = context;
 		this.values = new OnDemandValues(node.cluster().values(), this);
 	}
 
@@ -137,7 +146,7 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 	}
 
 	private boolean refusesDefaults() {
-		return !this.startsWithDefaults && Deployment.isCertain(this.environment);
+		return !this.startsWithDefaults && Deployment.isCertain(this.context.getEnvironment());
 	}
 
 	@Override
@@ -148,12 +157,41 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 	@Override
 	public void start() {
 		this.hasStarted = true;
+		if (hasListener()) {
+			expectValues();
+		}
+		if (!this.expectsValues) {
+			return;
+		}
+		boolean isRead = this.node.phase() == NodePhase.STOPPED && this.loading.prefetchValueTable();
 		// Only the running node can tell whether another instance stands in.
-		if (this.expectsValues && refusesDefaults()
-				&& (this.node.phase() != NodePhase.STOPPED || !this.loading.isValueTableReadable())) {
+		if (!isRead && refusesDefaults()) {
 			this.starter.startOnDemand();
 			check();
 		}
+	}
+
+	/**
+	 * Returns whether the application listens for changes, which is a use of flags unless
+	 * the listener takes every event. A lazy listener bean is known only by its type.
+	 */
+	private boolean hasListener() {
+		Stream<ApplicationListener<?>> registered = (this.context instanceof AbstractApplicationContext listening)
+				? listening.getApplicationListeners().stream() : Stream.empty();
+		return registered.map(GenericApplicationListenerAdapter::new)
+			.anyMatch((listener) -> isForChanges(listener::supportsEventType))
+				|| Stream.of(this.context.getBeanNamesForType(ApplicationListener.class, true, false))
+					.map((name) -> ResolvableType.forClass(this.context.getType(name, false)))
+					.map((type) -> type.as(ApplicationListener.class).getGeneric())
+					.anyMatch((event) -> isForChanges(event::isAssignableFrom));
+	}
+
+	private static boolean isForChanges(Predicate<ResolvableType> accepts) {
+		return accepts.test(eventOf(ClusterValueChanged.class)) && !accepts.test(eventOf(Object.class));
+	}
+
+	private static ResolvableType eventOf(Class<?> payload) {
+		return ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, payload);
 	}
 
 	@Override
@@ -211,7 +249,7 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 		if (table != null && table.isDenied()) {
 			// Jobs have no default: without the table, nobody knows which are paused.
 			boolean needsTable = !this.startsWithDefaults || this.node.services().hasJobs();
-			return (needsTable && Deployment.isCertain(this.environment)) ? table : null;
+			return (needsTable && Deployment.isCertain(this.context.getEnvironment())) ? table : null;
 		}
 		return (this.expectsValues && refusesDefaults()) ? findLack() : null;
 	}

@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import io.gossip.Address;
+import io.gossip.ClusterEvent;
+import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.NodePhase;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.CommandLineRunner;
@@ -42,8 +45,12 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -69,6 +76,10 @@ class SlowTableTests {
 	private Path stateDirectory;
 
 	private ClusterValues injected;
+
+	private Runnable onServerStart = () -> {
+		throw new AssertionError("started");
+	};
 
 	@BeforeEach
 	void saveTheSwitch() {
@@ -146,6 +157,44 @@ class SlowTableTests {
 			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
 			.hasMessageContainingAll("gossip_values", "not found", "gossip.values.start-with-defaults=true")
 			.hasMessageNotContaining("memory");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+	void aListenerForChangesCountsAsAUseOfFlags(boolean isAnnotated, boolean isLazy) {
+		Class<?> application = isAnnotated ? Listening.class : ImplementingAListener.class;
+		assertThatException()
+			.isThrownBy(() -> start(application, null, DEPLOYED, "--spring.main.lazy-initialization=" + isLazy))
+			.withRootCauseInstanceOf(MissingRequirementException.class);
+	}
+
+	@Test
+	void aListenerHasHeardOfTheSwitchWhenTheStartOnASlowDatabaseEnds() {
+		wakeUpAfter(8);
+		Listening listening = start(Listening.class, null, DEPLOYED);
+		this.world.run(Duration.ofMillis(1));
+		assertThat(listening.heard).containsExactly("off");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { DEPLOYED, "--spring.main.cloud-platform=none" })
+	void theNodeStartsWithWhatWasReadBeforeRequestsTookAllConnections(String platform) {
+		this.database.setURL(this.url);
+		this.onServerStart = () -> this.database.setURL(DOWN);
+		assertThat(start(Server.class, null, platform).values.get("charging")).contains("off");
+	}
+
+	@Test
+	void aNodeThatStartsMuchLaterReadsTheTableAgain() {
+		this.database.setURL(this.url);
+		this.onServerStart = () -> {
+			GossipNode other = node(null);
+			other.start();
+			this.world.run(Duration.ofSeconds(15));
+			assertThat(other.services().changeValue("charging", "later", null).unsaved()).isNull();
+			other.halt();
+		};
+		assertThat(start(Server.class, null, DEPLOYED).values.get("charging")).contains("later");
 	}
 
 	@Test
@@ -319,9 +368,10 @@ class SlowTableTests {
 		assertThat(start(AskingTheCluster.class, null, arguments.split(" ")).get()).isEqualTo("on");
 	}
 
-	@Test
-	void anApplicationWithoutFlagsStartsDuringAnOutage() {
-		start(WithoutFlags.class, null, DEPLOYED);
+	@ParameterizedTest
+	@ValueSource(classes = { WithoutFlags.class, ListeningForEverything.class })
+	void anApplicationWithoutFlagsStartsDuringAnOutage(Class<?> application) {
+		start(application, null, DEPLOYED);
 		assertThat(TestNode.node(this.contexts.getFirst()).phase()).isEqualTo(NodePhase.JOINED);
 	}
 
@@ -351,6 +401,45 @@ class SlowTableTests {
 	}
 
 	static class WithoutFlags {
+
+	}
+
+	static class Listening {
+
+		private final List<String> heard = new ArrayList<>();
+
+		@EventListener
+		void changed(ClusterValueChanged change) {
+			this.heard.add(change.newValue());
+		}
+
+	}
+
+	static class ImplementingAListener implements ApplicationListener<PayloadApplicationEvent<ClusterValueChanged>> {
+
+		@Override
+		public void onApplicationEvent(PayloadApplicationEvent<ClusterValueChanged> event) {
+		}
+
+	}
+
+	static class ListeningForEverything implements ApplicationListener<PayloadApplicationEvent<?>> {
+
+		@Override
+		public void onApplicationEvent(PayloadApplicationEvent<?> event) {
+		}
+
+		@EventListener
+		void anyPayload(Object event) {
+		}
+
+		@EventListener
+		void anyEvent(ApplicationEvent event) {
+		}
+
+		@EventListener
+		void anyOfTheCluster(ClusterEvent event) {
+		}
 
 	}
 
@@ -420,7 +509,7 @@ class SlowTableTests {
 
 	}
 
-	record Server(ClusterValues values) implements SmartLifecycle {
+	record Server(ClusterValues values, SlowTableTests test) implements SmartLifecycle {
 
 		@Override
 		public int getPhase() {
@@ -429,7 +518,7 @@ class SlowTableTests {
 
 		@Override
 		public void start() {
-			throw new AssertionError("started");
+			this.test.onServerStart.run();
 		}
 
 		@Override

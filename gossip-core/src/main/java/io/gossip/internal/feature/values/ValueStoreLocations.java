@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
@@ -37,6 +36,10 @@ public record ValueStoreLocations(@Nullable ValueStore database, @Nullable Path 
 	public static final ValueStoreLocations NONE = new ValueStoreLocations(null, null, null, "", true);
 
 	private static final List<String> TEMPORARY = List.of("overlay", "fuse.fuse-overlayfs", "tmpfs", "ramfs");
+
+	public ValueStoreLocations {
+		database = (database != null) ? new PrefetchingValueStore(database) : null;
+	}
 
 	/**
 	 * Returns whether a node saves its values only in a place that a container would take
@@ -67,24 +70,11 @@ public record ValueStoreLocations(@Nullable ValueStore database, @Nullable Path 
 	}
 
 	/**
-	 * Returns false if there is a table, and a read fails or takes longer than at a
-	 * start.
+	 * Reads the table for a start that follows soon.
+	 * @return false if there is a table, and the read fails or takes too long
 	 */
-	public boolean isTableReadable(GossipConfig config, Scheduler scheduler) {
-		ValueStore table = this.database;
-		if (table == null || !hasTable(config)) {
-			return true;
-		}
-		CompletableFuture<Boolean> read = CompletableFuture.supplyAsync(() -> {
-			try {
-				var _ = table.read();
-				return true;
-			}
-			catch (IOException | RuntimeException ex) {
-				return false;
-			}
-		}, scheduler::executeInBackground);
-		return scheduler.awaitQuietly(read, ValueSaver.FIRST_READ_TIMEOUT) && read.join();
+	public boolean prefetchTable(GossipConfig config, Scheduler scheduler) {
+		return !(hasTable(config) && this.database instanceof PrefetchingValueStore table) || table.prefetch(scheduler);
 	}
 
 	Map<StoreKind, ValueStore> open(GossipConfig config, Warnings warnings) {

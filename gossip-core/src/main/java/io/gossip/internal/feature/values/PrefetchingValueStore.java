@@ -1,0 +1,74 @@
+package io.gossip.internal.feature.values;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+import io.gossip.internal.support.Scheduler;
+import io.gossip.spi.ValueStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table that can be read before the node starts, because by then, requests that wait
+ * for the values may hold all connections of the pool. Any thread may call the methods.
+ */
+final class PrefetchingValueStore implements ValueStore {
+
+	/** Enough for a web server to start. A node that starts later reads again. */
+	private static final Duration MAX_AGE = Duration.ofSeconds(10);
+
+	private final ValueStore table;
+
+	private final AtomicReference<@Nullable Prefetched> prefetched = new AtomicReference<>();
+
+	PrefetchingValueStore(ValueStore table) {
+		this.table = table;
+	}
+
+	/** Reads the table for the next {@link #read}, and returns whether it could. */
+	boolean prefetch(Scheduler scheduler) {
+		CompletableFuture<@Nullable Prefetched> read = CompletableFuture.supplyAsync(() -> {
+			try {
+				return new Prefetched(this.table.read(), scheduler.now(), scheduler::now);
+			}
+			catch (IOException | RuntimeException ex) {
+				// The node reports the cause when its own read fails.
+				return null;
+			}
+		}, scheduler::executeInBackground);
+		Prefetched result = scheduler.awaitQuietly(read, ValueSaver.FIRST_READ_TIMEOUT) ? read.join() : null;
+		this.prefetched.set(result);
+		return result != null;
+	}
+
+	@Override
+	public Saved read() throws IOException {
+		Prefetched earlier = this.prefetched.getAndSet(null);
+		return (earlier != null && earlier.isCurrent()) ? earlier.saved : this.table.read();
+	}
+
+	@Override
+	public void update(Function<List<byte[]>, Merged> merge) throws IOException {
+		this.table.update(merge);
+	}
+
+	@Override
+	public String toString() {
+		return this.table.toString();
+	}
+
+	/** Its age goes by the wall clock, which also counts a suspension of the process. */
+	private record Prefetched(Saved saved, Instant time, InstantSource clock) {
+
+		boolean isCurrent() {
+			return Duration.between(this.time, this.clock.instant()).abs().compareTo(MAX_AGE) < 0;
+		}
+
+	}
+
+}
