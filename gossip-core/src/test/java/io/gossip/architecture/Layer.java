@@ -87,7 +87,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 						"internal.feature..", "internal.state", "internal.monitor"),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.monitor", "internal.runtime")
-				.with("io.netty..", LOGGING, "javax.net.ssl.."),
+				.with("io.netty..", LOGGING, "javax.net.ssl..", "jdk.jfr"),
 			layer("node").uses("", "config", "internal.counters", "diagnostics", "spi", "internal..")
 				.with("io.netty.channel", "reactor.blockhound.."),
 			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text")

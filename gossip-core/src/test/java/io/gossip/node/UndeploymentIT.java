@@ -16,8 +16,6 @@ import io.gossip.SharedGauge;
 import io.gossip.config.Settings;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
@@ -29,21 +27,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A web application that has closed its nodes can be unloaded. */
 class UndeploymentIT {
-
-	private static final String FLIGHT_RECORDER = "io.netty.jfr.enabled";
-
-	/**
-	 * Netty's events would keep the class loader, as the guide on troubleshooting says.
-	 */
-	@BeforeEach
-	void disableTheFlightRecorder() {
-		System.setProperty(FLIGHT_RECORDER, "false");
-	}
-
-	@AfterEach
-	void clearTheProperty() {
-		System.clearProperty(FLIGHT_RECORDER);
-	}
 
 	@Test
 	void theClassLoaderOfAClosedNodeCanBeCollected() throws Exception {

@@ -213,6 +213,9 @@ public final class EventLoopScheduler implements Scheduler {
 			isInterrupted = true;
 			this.pool.shutdown();
 		}
+		if (ModuleLayer.boot().findModule("jdk.jfr").isPresent()) {
+			NettyRecorderListener.remove();
+		}
 		if (isInterrupted) {
 			Thread.currentThread().interrupt();
 		}
