@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -37,7 +38,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.NamedType;
 
 import org.springframework.util.Assert;
 
@@ -146,6 +151,31 @@ class JsonCodecTests {
 			.isEqualTo("{\"id\":\"%s\",\"items\":[\"tea\"],\"traces\":[\"%s\"],\"version\":1}".formatted(order.getId(),
 					order.traces.getFirst()));
 		assertThat(roundTrip(Shipment.class, new Shipment(order))).startsWith("{\"order\":{");
+	}
+
+	@Test
+	void aFinalCollectionOfASealedTypeNeedsNoAnnotation() {
+		Audit audit = new Audit();
+		audit.reasons.add(new Manual("kim"));
+		assertThat(roundTrip(Audit.class, audit)).contains("Manual");
+	}
+
+	@Test
+	void aSubtypeIsInspectedOnceAndNotForEachMessage() {
+		AtomicInteger inspections = new AtomicInteger();
+		JsonMapper mapper = JsonMapper.builder().annotationIntrospector(new JacksonAnnotationIntrospector() {
+			@Override
+			public List<NamedType> findSubtypes(MapperConfig<?> config, Annotated annotated) {
+				inspections.incrementAndGet();
+				return super.findSubtypes(config, annotated);
+			}
+		}).build();
+		Codec<Renamed.One> ones = JsonCodec.of(Renamed.One.class, SealedTypes.addTo(mapper, Renamed.One.class));
+		byte[] bytes = JsonCodec.of(Renamed.class).encode(new Renamed.One(1));
+		ones.decode(bytes);
+		assertThat(inspections.getAndSet(0)).isPositive();
+		assertThat(ones.decode(bytes)).isEqualTo(new Renamed.One(1));
+		assertThat(inspections).hasValue(0);
 	}
 
 	@Test
@@ -553,6 +583,12 @@ class JsonCodecTests {
 			this.total.compareAndSet(null, 2L * this.cents);
 			return (Long) Objects.requireNonNull(this.total.get());
 		}
+
+	}
+
+	static final class Audit {
+
+		public final List<Reason> reasons = new ArrayList<>();
 
 	}
 
