@@ -23,16 +23,10 @@ public final class MemberMetadata {
 		return of(config.get(Settings.METADATA), declaredIn(config));
 	}
 
-	/**
-	 * Returns a modifiable map with both parts. It has the host only together with a
-	 * port, because nothing can be called without one.
-	 */
+	/** Returns a modifiable map with both parts. */
 	public static SortedMap<String, String> of(Map<String, String> labels, Map<String, String> library) {
 		SortedMap<String, String> entries = new TreeMap<>(labels);
 		entries.putAll(library);
-		if (ServiceMetadata.portOf(library) == null && !library.containsKey(ServiceMetadata.MANAGEMENT_PORT)) {
-			entries.remove(ServiceMetadata.HTTP_HOST);
-		}
 		return entries;
 	}
 

@@ -261,6 +261,7 @@ final class RunningNode implements EngineDriver.Listener {
 		entries.put(ServiceMetadata.STARTED, this.started.truncatedTo(ChronoUnit.SECONDS).toString());
 		this.ownership.describe(entries);
 		this.initialValues.describe(entries);
+		this.endpoint.describe(entries);
 		return entries;
 	}
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -48,6 +49,10 @@ public interface Transport {
 		/** Returns whether packets are encrypted although the settings have no key. */
 		default boolean hasLocalSecret() {
 			return false;
+		}
+
+		/** Adjusts the metadata that the node is about to publish. */
+		default void describe(Map<String, String> metadata) {
 		}
 
 		/** Begins to pass received packets to the host. */

@@ -58,6 +58,15 @@ class HttpAddressIT {
 	}
 
 	@Test
+	void aWorkerWithoutAPortPublishesItsHost() {
+		try (ConfigurableApplicationContext worker = TestNode.run(Object.class,
+				"--gossip.discovery.host=worker-1.example.org")) {
+			assertThat(TestNode.cluster(worker).localMember().metadata()).doesNotContainKey(ServiceMetadata.HTTP_PORT)
+				.containsEntry(ServiceMetadata.HTTP_HOST, "worker-1.example.org");
+		}
+	}
+
+	@Test
 	void anInvalidHostNamesItsSetting() {
 		assertThatException().isThrownBy(() -> published("--gossip.discovery.host=http://quotes"))
 			.havingRootCause()

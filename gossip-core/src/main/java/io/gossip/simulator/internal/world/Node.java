@@ -403,6 +403,7 @@ public final class Node implements ObservedNode {
 		this.config = current;
 		this.isEncrypted = current.isEncrypted();
 		this.engine = this.world.newEngine(this, memberId, memberName, current, this.effects);
+		this.engine.startWith(LoopbackHost.metadataOf(current));
 		this.startId = this.engine.self().startId();
 	}
 
@@ -552,7 +553,7 @@ public final class Node implements ObservedNode {
 	public void replaceMetadata(Map<String, String> metadata) {
 		if (this.runtime == null) {
 			tell((engine, nowNanos) -> engine.updateMetadata(nowNanos,
-					MemberMetadata.of(this.config.toBuilder().set(Settings.METADATA, metadata).build())));
+					LoopbackHost.metadataOf(this.config.toBuilder().set(Settings.METADATA, metadata).build())));
 			return;
 		}
 		cluster().updateMetadata((current) -> {

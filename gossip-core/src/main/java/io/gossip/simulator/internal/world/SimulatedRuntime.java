@@ -2,6 +2,7 @@ package io.gossip.simulator.internal.world;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -199,6 +200,11 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 		private SimulatedEndpoint(int epoch) {
 			this.epoch = epoch;
+		}
+
+		@Override
+		public void describe(Map<String, String> metadata) {
+			LoopbackHost.removeIfUnused(metadata);
 		}
 
 		@Override

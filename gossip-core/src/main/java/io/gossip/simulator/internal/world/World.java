@@ -407,9 +407,7 @@ public final class World {
 	/** Returns the configuration with which a node starts. */
 	GossipConfig configOf(Node node) {
 		GossipConfig.Builder builder = this.settings.config().toBuilder();
-		// The node's address is invented, whereas the servers of its application are
-		// real.
-		builder.set(Settings.HTTP_HOST, this.settings.config().find(Settings.HTTP_HOST).orElse("127.0.0.1"));
+		builder.set(Settings.HTTP_HOST, this.settings.config().find(Settings.HTTP_HOST).orElse(LoopbackHost.NAME));
 		this.settings.nodeConfig().accept(node, builder);
 		return builder.set(Settings.NODE_NAME, node.name()).set(Settings.ZONE, node.zone().name()).build();
 	}
