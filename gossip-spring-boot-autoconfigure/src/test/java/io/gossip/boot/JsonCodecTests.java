@@ -39,7 +39,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.MapperConfig;
-import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
@@ -165,7 +164,8 @@ class JsonCodecTests {
 		AtomicInteger inspections = new AtomicInteger();
 		JsonMapper mapper = JsonMapper.builder().annotationIntrospector(new JacksonAnnotationIntrospector() {
 			@Override
-			public List<NamedType> findSubtypes(MapperConfig<?> config, Annotated annotated) {
+			public List<NamedType> findSubtypes(MapperConfig<?> config,
+					tools.jackson.databind.introspect.Annotated annotated) {
 				inspections.incrementAndGet();
 				return super.findSubtypes(config, annotated);
 			}

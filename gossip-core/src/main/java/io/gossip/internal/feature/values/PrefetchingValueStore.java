@@ -3,7 +3,6 @@ package io.gossip.internal.feature.values;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,7 +33,7 @@ final class PrefetchingValueStore implements ValueStore {
 	boolean prefetch(Scheduler scheduler) {
 		CompletableFuture<@Nullable Prefetched> read = CompletableFuture.supplyAsync(() -> {
 			try {
-				return new Prefetched(this.table.read(), scheduler.now(), scheduler::now);
+				return new Prefetched(this.table.read(), scheduler.now(), scheduler);
 			}
 			catch (IOException | RuntimeException ex) {
 				// The node reports the cause when its own read fails.
@@ -63,10 +62,10 @@ final class PrefetchingValueStore implements ValueStore {
 	}
 
 	/** Its age goes by the wall clock, which also counts a suspension of the process. */
-	private record Prefetched(Saved saved, Instant time, InstantSource clock) {
+	private record Prefetched(Saved saved, Instant time, Scheduler clock) {
 
 		boolean isCurrent() {
-			return Duration.between(this.time, this.clock.instant()).abs().compareTo(MAX_AGE) < 0;
+			return Duration.between(this.time, this.clock.now()).abs().compareTo(MAX_AGE) < 0;
 		}
 
 	}
