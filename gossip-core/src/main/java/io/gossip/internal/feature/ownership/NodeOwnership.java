@@ -26,6 +26,7 @@ import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.diagnostics.OwnershipStatus;
 import io.gossip.internal.events.Callbacks;
@@ -199,7 +200,11 @@ public final class NodeOwnership implements Ownership {
 
 	@Override
 	public Optional<Member> ownerOf(String key) {
-		return Optional.ofNullable(this.permits.ownerOf(Key.of(key)));
+		// The metadata of another instance can overtake its report. One that is not ready
+		// may have withdrawn its port already, or not have published it yet.
+		Key wanted = Key.of(key);
+		return Optional.ofNullable(this.permits.ownerOf(wanted))
+			.filter((owner) -> !owner.metadata().containsKey(ServiceMetadata.NOT_READY) || this.permits.owns(wanted));
 	}
 
 	@Override

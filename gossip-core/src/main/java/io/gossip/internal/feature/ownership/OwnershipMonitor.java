@@ -3,12 +3,15 @@ package io.gossip.internal.feature.ownership;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
@@ -42,8 +45,11 @@ final class OwnershipMonitor {
 
 	private final OwnershipEligibility eligibility;
 
-	/** Since when each problem has lasted. */
-	private final Map<Problem, Long> sinceNanos = new LinkedHashMap<>();
+	/** Since when each problem, and each piece of work that holds a key, has lasted. */
+	private final Map<Object, Long> sinceNanos = new LinkedHashMap<>();
+
+	/** Those among them that the current check has met. */
+	private final Set<Object> met = new LinkedHashSet<>();
 
 	/** The texts of the problems that the current check has found. */
 	private final Map<Problem, Supplier<String>> found = new LinkedHashMap<>();
@@ -104,20 +110,19 @@ final class OwnershipMonitor {
 				checkJob(job, assignment);
 			}
 		}
-		long nowNanos = this.context.scheduler().nanoTime();
 		Warnings warnings = this.context.warnings();
-		for (Problem problem : List.copyOf(this.sinceNanos.keySet())) {
-			if (!this.found.containsKey(problem)) {
-				this.sinceNanos.remove(problem);
+		for (Object cause : this.sinceNanos.keySet()) {
+			if (cause instanceof Problem problem && !this.found.containsKey(problem)) {
 				warnings.clear(problem.kind, problem.subject);
 			}
 		}
 		this.found.forEach((problem, text) -> {
-			long since = this.sinceNanos.computeIfAbsent(problem, (absent) -> nowNanos);
-			if (problem.isCertain || nowNanos - since >= WARN_AFTER_NANOS) {
+			if (hasLasted(problem) || problem.isCertain) {
 				warnings.raise(problem.kind, problem.subject, text.get());
 			}
 		});
+		this.sinceNanos.keySet().retainAll(this.met);
+		this.met.clear();
 		this.found.clear();
 	}
 
@@ -179,23 +184,40 @@ final class OwnershipMonitor {
 							+ " its process hangs.");
 		}
 		// A scheduled job may take long, and is reported only once it is overdue.
-		assignment.present()
-			.forEach((rival) -> rival.ownershipState()
+		assignment.present().forEach((rival) -> {
+			String name = rival.member().name();
+			addStuck("held by " + name, rival.ownershipState()
 				.busy()
 				.stream()
-				.filter((key) -> assignment.isAssigned(key) && !key.isJob())
-				.forEach((key) -> add(Warning.HANDOVER_HANGS, key.toString(),
-						() -> "The handover of " + key + " to this instance hangs, because a job or listener of "
-								+ rival.member().name() + " has been working on it for more than 30 s since it moved."
-								+ " If that is not normal, take a thread dump there, and restart it.")));
-		for (WorkPermits.Item item : this.context.permits().items()) {
-			if (!item.isListener && !assignment.isAssigned(item.key) && !item.key.isJob()) {
-				add(Warning.HANDOVER_HANGS, item.key.toString(),
-						() -> "The handover of " + item.key + " hangs, because its job is still running here more than"
-								+ " 30 s after it moved. If that is not normal, take a thread dump, and restart this"
-								+ " instance.");
-			}
+				.filter((key) -> assignment.isAssigned(key) && !key.isJob() && hasLasted(List.of(key, rival.member()))),
+					(keys) -> "The handover of " + keys + " to this instance hangs, because a job or listener of "
+							+ name + " has been at work for more than 30 s since the move. It goes on when that work"
+							+ " returns. See the log and a thread dump there for what it waits for, such as a database.");
+		});
+		addStuck("jobs",
+				this.context.permits()
+					.items()
+					.stream()
+					.filter((item) -> !item.isListener && !assignment.isAssigned(item.key) && !item.key.isJob()
+							&& hasLasted(item.key))
+					.map((item) -> item.key),
+				(keys) -> "The handover of " + keys + " hangs, because a job is still running here more than 30 s"
+						+ " after the move. It goes on when that job returns. Take a thread dump to see what it waits for.");
+	}
+
+	/** Adds one warning for all keys that have a problem, if there are any. */
+	private void addStuck(String subject, Stream<Key> keys, UnaryOperator<String> text) {
+		List<Key> stuck = keys.distinct().sorted().toList();
+		if (!stuck.isEmpty()) {
+			this.found.put(new Problem(Warning.HANDOVER_HANGS, subject, true), () -> text.apply(Key.list(stuck)));
 		}
+	}
+
+	/** Returns whether every check has met something for long enough to warn of it. */
+	private boolean hasLasted(Object cause) {
+		long nowNanos = this.context.scheduler().nanoTime();
+		this.met.add(cause);
+		return nowNanos - this.sinceNanos.computeIfAbsent(cause, (_) -> nowNanos) >= WARN_AFTER_NANOS;
 	}
 
 	/** An instance starts no work while it cannot rule out that a peer does it. */
@@ -206,17 +228,20 @@ final class OwnershipMonitor {
 	}
 
 	private void checkListeners() {
-		this.context.keys()
-			.forEachCall((key, call) -> add(Warning.HANDOVER_HANGS, key + " " + call,
-					() -> "A listener for " + key + " has not returned for 30 s, so the key can neither be handed over"
-							+ " nor taken up. Let the listener hand long work to another thread."));
-		List<Key> failed = this.context.keys().failedGains();
-		if (!failed.isEmpty()) {
-			this.found.put(new Problem(Warning.HANDOVER_HANGS, "failed gains", true),
-					() -> "A listener threw an exception when this instance gained " + Key.list(failed)
-							+ ", so that work may not be running. The gain is repeated, at least once a minute, until"
-							+ " the listeners succeed. See the log for the cause.");
-		}
+		List<Key> waiting = new ArrayList<>();
+		this.context.keys().forEachCall((key, call) -> {
+			if (hasLasted(List.of(key, call))) {
+				waiting.add(key);
+			}
+		});
+		addStuck("listeners", waiting.stream(),
+				(keys) -> "A listener for " + keys + " has not returned for 30 s. The next owner and the next event of"
+						+ " such a key wait for it, and so does a shutdown, until its timeout. Take a thread dump to"
+						+ " see what it waits for, such as a database.");
+		addStuck("failed gains", this.context.keys().failedGains().stream(),
+				(keys) -> "A listener threw an exception when this instance gained " + keys
+						+ ", so that work may not be running. The gain is repeated, at least once a minute, until"
+						+ " the listeners succeed. See the log for the cause.");
 	}
 
 	private boolean isWithinUsualDuration(Instant since, JobRecord record) {

@@ -23,9 +23,12 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.OwnershipStatus;
+import io.gossip.node.GossipNode;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.simulator.SimulationBuilder;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,6 +209,57 @@ class OwnershipTests {
 		failing.clear();
 		run(70);
 		assertThat(warningsOf(node(0).gossipNode())).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void workThatHoldsUpManyHandoversCausesOneWarningOnEachSideAndNoAdviceToRestart(boolean isListener) {
+		start(2);
+		List<String> keys = keysOf(node(0)).subList(0, 12);
+		for (String key : keys) {
+			if (isListener) {
+				ownership(node(0)).watch(key, (change) -> block(node(0), change.isLocal() ? 0 : 60));
+			}
+			else {
+				this.world.after(MOMENT, () -> ownership(node(0)).runIfOwner(key, () -> block(node(0), 60)));
+			}
+		}
+		List<List<String>> warnings = new ArrayList<>();
+		this.world.after(Duration.ofSeconds(1), () -> makeNotReady(node(0)));
+		for (int seconds : List.of(25, 40)) {
+			this.world.after(Duration.ofSeconds(seconds),
+					() -> this.world.nodes().forEach((node) -> warnings.add(warningsOf(node.gossipNode()))));
+		}
+		run(70);
+		assertThat(warnings).hasSize(4).startsWith(List.of(), List.of());
+		assertThat(warnings.subList(2, 4)).allSatisfy((ofOneNode) -> assertThat(ofOneNode).singleElement()
+			.asString()
+			.contains("2 more", "waits for")
+			.doesNotContain("restart", "another thread"));
+		run(1);
+		assertThat(this.world.nodes()).allMatch((node) -> warningsOf(node.gossipNode()).isEmpty());
+		assertThatEachKeyHasOneOwner();
+	}
+
+	@Test
+	void anInstanceThatHasWithdrawnItsPortIsNotNamedAlthoughItsReportIsLate() {
+		SimulatedCluster cluster = SimulatedCluster.builder().nodes(2).config(this.config.build()).build();
+		cluster.nodes().forEach((node) -> node.cluster().ownership());
+		GossipNode leaving = cluster.node(0).gossipNode();
+		leaving.services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, "8080");
+		cluster.startAll();
+		cluster.run(Duration.ofSeconds(20));
+		String key = KEYS.stream().filter(leaving.cluster().ownership()::owns).findFirst().orElseThrow();
+		Ownership other = cluster.node(1).cluster().ownership();
+		assertThat(other.ownerOf(key).map(Member::uri)).isPresent();
+
+		cluster.linkFrom(cluster.node(0), LinkSettings.ofLatency(Duration.ofMillis(1)).withBytesPerSecond(100));
+		leaving.drainAsync(MINUTE);
+		leaving.services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, null);
+		cluster.run(MOMENT.multipliedBy(3));
+		assertThat(cluster.node(1).view().members())
+			.noneMatch((member) -> member.metadata().containsKey(ServiceMetadata.HTTP_PORT));
+		assertThat(other.ownerOf(key)).isEmpty();
 	}
 
 	@Test
