@@ -10,7 +10,7 @@ def documents = [readme]
 // project lists in `borrowed` the words of blocks that it shares with another.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
 		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance", "server-sent-events.md": "live-updates",
-		"stateful-shards.md": "live-updates"]
+		"stateful-shards.md": "live-updates", "job-claims.md": "job-claim"]
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
 			text.contains("scheduleReport") ? "second-instance" :

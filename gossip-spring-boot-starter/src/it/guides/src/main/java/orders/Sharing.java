@@ -1,10 +1,9 @@
 package orders;
 
-import java.nio.charset.StandardCharsets;
+// docs: import jakarta.validation.constraints.Max;
+
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
@@ -15,8 +14,6 @@ import io.gossip.Reading;
 import io.gossip.Readings;
 import io.gossip.SharedGauge;
 import io.gossip.boot.TypedValues;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

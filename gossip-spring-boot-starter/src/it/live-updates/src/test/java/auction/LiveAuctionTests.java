@@ -120,6 +120,26 @@ class LiveAuctionTests {
 		awaitCompleteBrowsers();
 	}
 
+	@Test
+	void anInstanceStartsDuringAnOutageAndItsBrowserMissesNoBid() throws Exception {
+		bidWithoutMessage();
+		this.postgres.takeDown();
+		Instance instance = launch();
+		assertThat(this.http.send(instance.request().build(), BodyHandlers.ofString()).statusCode())
+			.as("a status after which a browser reconnects")
+			.isEqualTo(200);
+		this.postgres.bringUp();
+		openBrowser(0);
+		awaitCompleteBrowsers();
+
+		// The instance has not read the counter yet, and would fail if it read the first bid again.
+		JdbcClient jdbc = JdbcClient.create(this.database);
+		jdbc.sql("ALTER TABLE bids ALTER cents DROP NOT NULL; UPDATE bids SET cents = NULL").update();
+		bidWithoutMessage();
+		bid(this.serving, 3, "later").get();
+		awaitCompleteBrowsers();
+	}
+
 	private void bidWithoutMessage() {
 		JdbcClient.create(this.database)
 			.sql("WITH next AS (UPDATE bid_counter SET last_number = last_number + 1 RETURNING last_number)"

@@ -11,21 +11,48 @@ import io.gossip.testing.Postgres;
 import org.springframework.util.FileSystemUtils;
 
 /** An empty PostgreSQL database on the loopback interface. */
-public record Database(Path folder, ChildProcess server, String url) {
+public final class Database {
+
+	private final Path folder;
+
+	private final int port;
+
+	private ChildProcess server;
+
+	private Database(Path folder, int port) {
+		this.folder = folder;
+		this.port = port;
+	}
 
 	public static Database start() throws IOException {
 		Path folder = Postgres.initialize();
-		int port;
+		Database database;
 		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			port = socket.getLocalPort();
+			database = new Database(folder, socket.getLocalPort());
 		}
-		ChildProcess server = Postgres.server(folder, "127.0.0.1", port).start();
-		server.awaitOutput("ready to accept connections");
-		return new Database(folder, server, "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test");
+		database.bringUp();
+		return database;
+	}
+
+	public String url() {
+		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?user=test";
+	}
+
+	public void bringUp() {
+		this.server = Postgres.server(this.folder, "127.0.0.1", this.port).start();
+		this.server.awaitOutput("ready to accept connections");
+	}
+
+	/** Ends the server and its sessions, as a restart does, and keeps the data. */
+	public void takeDown() {
+		this.server.signal("INT");
+		this.server.awaitExit();
 	}
 
 	public void stop() throws IOException {
-		this.server.stop();
+		if (this.server.isAlive()) {
+			takeDown();
+		}
 		FileSystemUtils.deleteRecursively(this.folder);
 	}
 
