@@ -86,7 +86,7 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
-	void aFailureIsRedUntilItsReplacementHasJoinedWhichClaimsHealthOnlySinceItsStart() throws Exception {
+	void aFailureStaysRedBesideANewInstanceWhichSaysThatItKnowsNoPast() throws Exception {
 		String service = "--spring.application.name=orders";
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES, service);
 				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.DETECTING_CRASHES,
@@ -102,14 +102,13 @@ class GossipPageInBrowserIT {
 			TestNode.await("a later second", () -> Instant.now().getEpochSecond() > failed.getEpochSecond());
 			try (ConfigurableApplicationContext four = TestNode.web(Web.class, TestNode.DETECTING_CRASHES,
 					TestNode.seed(one), service)) {
-				browser.await("#headline.alive", "All 3 members are healthy");
-				assertThat(browser.text("#headline em")).matches(" Also: orders@\\S+ failed .*");
-				assertThat(browser.text("#figures > :first-child:not(.bad)")).contains("3 of 3");
-				assertThat(browser.evaluate("document.title").asString()).startsWith("All 3 members are healthy");
-				assertThat(browser.evaluate("document.querySelectorAll('#map .failed').length").asInt()).isZero();
+				browser.await("#figures .bad", "3 of 4");
+				browser.await("#headline.failed h2", " failed");
 				browser.save(SCREENS.resolve("live-replaced.png"), false);
 				open(four);
-				browser.await("#headline.alive h2", "All 3 members healthy since this node started");
+				browser.await("#headline.alive h2", "All 3 members are healthy");
+				assertThat(browser.text("#headline p")).contains("knows nothing from before its start",
+						"Ask an older instance");
 			}
 			assertThat(browser.errors()).isEmpty();
 		}
@@ -138,31 +137,27 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
-	@SuppressWarnings("try") // an instance is stopped early
-	void aCrashStaysInItsLaneAndAReplacementAtItsAddressEndsTheNextFailure() {
+	void twoCrashesKeepTheirLanesAndCountWhenAnotherNameHasTheirAddress() {
 		String service = "--spring.application.name=orders";
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES, service);
 				ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
-						TestNode.seed(one), service);
-				ConfigurableApplicationContext three = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
 						TestNode.seed(one), service)) {
-			TestNode.awaitAlive(one, 3);
+			TestNode.awaitAlive(one, 2);
 			String port = "--gossip.transport.port=" + TestNode.cluster(two).localMember().address().port();
 			open(one);
-			two.close();
-			browser.await("#side", " left");
-			TestNode.crash(three, one);
+			TestNode.crash(two, one);
 			browser.await("#headline.failed h2", " failed");
-			try (ConfigurableApplicationContext four = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+			try (ConfigurableApplicationContext three = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
 					TestNode.seed(one), service, port)) {
-				browser.await("#headline.alive", "All 2 members are healthy");
-				TestNode.crash(four, one);
-				browser.await("#headline.failed h2", " failed");
+				browser.await("#figures .bad", "2 of 3");
+				TestNode.crash(three, one);
+				browser.await("#headline.failed h2", "2 members failed");
 			}
-			try (ConfigurableApplicationContext five = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
-					TestNode.seed(one), service, port)) {
-				TestNode.awaitAlive(five, 2);
-				browser.await("#headline.alive", "All 2 members are healthy");
+			try (ConfigurableApplicationContext four = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+					TestNode.seed(one), service, port, "--gossip.node.name=new-pod")) {
+				TestNode.awaitAlive(four, 2);
+				browser.await("#figures .bad", "2 of 4");
+				assertThat(browser.text("#headline.failed h2")).isEqualTo("2 members failed");
 				assertThat(browser.evaluate("document.querySelectorAll('#times > svg .symbol.failed').length").asInt())
 					.isEqualTo(2);
 				browser.save(SCREENS.resolve("live-same-address.png"), false);

@@ -33,6 +33,15 @@ class PageModelIT {
 				const texts = (element) => [...element.querySelectorAll('text')].map((each) => each.textContent);
 			""";
 
+	/** Replaces the events, and adds the process of the last one to the members. */
+	private static final String AT_ONE_ADDRESS = """
+			allAlive();
+			answer.events = '%s'.split(', ').map((step) => step.split(' '))
+				.map(([kind, id, minutes]) => ({ kind, id, member: `pod-${id}`, time: ago(minutes) })).reverse();
+			answer.events.filter(({ kind }) => kind === 'Updated').forEach((event) => event.change = 'ownership');
+			answer.members.push({ ...answer.members[1], id: answer.events[0].id, name: answer.events[0].member });
+			""";
+
 	private static PageServer server;
 
 	private static Browser browser;
@@ -104,172 +113,96 @@ class PageModelIT {
 	}
 
 	@Test
-	void aFailureCountsForTenMinutes() {
+	void aFailureCountsForTwoMinutes() {
 		String script = """
 				allAlive();
-				Object.assign(answer.members[0], { state: 'FAILED', since: ago(%d) });
+				Object.assign(answer.members[0], { state: 'FAILED', since: ago(%s) });
 				const cluster = read(answer);
 				return [cluster.facts[0].title, figures(cluster)[0].value, figures(cluster)[0].of].join(' ');
 				""";
-		assertThat(evaluate(script.formatted(9))).isEqualTo("orders-1 failed 11 of 12");
-		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are healthy 11 of 11");
+		assertThat(evaluate(script.formatted(1.9))).isEqualTo("orders-1 failed 11 of 12");
+		assertThat(evaluate(script.formatted(2.1))).isEqualTo("All 11 members are healthy 11 of 11");
 	}
 
 	/**
-	 * Members 0 and 4 are of the service orders, and failed five and three minutes ago.
+	 * Each step is an event: its kind, the id of a process and its age in minutes. The
+	 * processes have one address, so the view has only the last.
 	 */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			orders, 1             | orders-2 failed; orders-1 failed 5 min ago
-			orders, 2; orders, 1  | All 12 members are healthy; 2 members failed earlier
-			orders, 4; orders, 3.5| orders-2 failed; orders-1 failed 5 min ago
-			orders, 6             | 2 members failed
-			orders, 5.05          | orders-2 failed; orders-1 failed 5 min ago
-			quotes, 1             | 2 members failed
-			orders, 1, found      | 2 members failed
-			orders, 1, restart    | 2 members failed
-			orders, 1, Failed     | 2 members failed
+			Failed a 1, Joined b 0.5                         | 13 of 14; pod-a failed
+			Joined b 1, Failed a 0.5, Updated b 0.1          | 13 of 14; pod-a failed
+			Failed a 1, Joined a 0.5                         | 13; All 13 members are healthy
+			Failed a 1, Joined a 0.5, Joined b 0.1           | 13; All 13 members are healthy
+			Failed a 3, Joined b 2.5                         | 13 of 13; All 13 members are healthy; pod-a failed 3 min ago
+			Failed a 3, Joined b 2.5, Failed b 1, Joined c 0 | 13 of 14; pod-b failed; pod-a failed 3 min ago
+			Failed a 5, Joined b 4, Failed b 3, Joined c 0   | 13 of 13; All 13 members are healthy; 2 members failed earlier
+			Failed a 11, Joined b 0                          | 13; All 13 members are healthy
 			""")
-	void eachFailureNeedsANewInstanceOfItsServiceThatJoinsLater(String joins, String facts) {
-		assertThat(evaluate("""
-				allAlive();
-				Object.assign(answer.members[0], { state: 'FAILED', since: ago(5), zone: 'a' });
-				Object.assign(answer.members[4], { state: 'FAILED', since: ago(3), zone: 'b' });
-				answer.events = '%s'.split('; ').flatMap((join, i) => {
-					const [service, minutes, change] = join.split(', ');
-					const event = { kind: 'Joined', id: `new-${i}`, member: `new-${i}`, time: ago(minutes) };
-					answer.members.push({ ...answer.members[1], id: event.id, name: event.member,
-						metadata: { 'gossip.service': service } });
-					return change === 'Failed' ? [{ ...event, kind: change, time: ago(2) }, event]
-				: [{ ...event, change }];
-				}).reverse();
-				answer.events.push({ kind: 'Failed', id: answer.members[0].id, time: ago(5), suspectedMillis: 4000 });
-				return read(answer).facts.map(({ title }) => title).join('; ');
-				""".formatted(joins))).isEqualTo(facts);
+	void onlyItsAgeOrTheReturnOfTheSameMemberEndsAFailure(String steps, String expected) {
+		assertThat(evaluate(AT_ONE_ADDRESS.formatted(steps) + """
+				const cluster = read(answer);
+				const [{ value, of }] = figures(cluster);
+				return [of ? `${value} ${of}` : value, ...cluster.facts.map(({ title }) => title)].join('; ');
+				""")).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			Failed a 3, Joined b 2.5, Failed b 1, Joined c 0.5 | pod-a failed; pod-b joined failed; pod-c joined
+			Joined b 1, Failed a 0.5, Updated b 0.1            | pod-a failed; pod-b joined
+			Failed a 1, Joined a 0.5                           | pod-a failed joined
+			""")
+	void eachProcessHasItsOwnLaneAlsoIfTheViewHidesIt(String steps, String expected) {
+		assertThat(evaluate(AT_ONE_ADDRESS.formatted(steps) + """
+				const parts = times(read(answer), 900, true).querySelectorAll('text:not(.dim), .symbol');
+				return [...parts].map((part) => (part.textContent ? `; ${part.textContent}` : ` ${part.classList[1]}`))
+					.join('').slice(2);
+				""")).isEqualTo(expected);
 	}
 
 	@Test
-	void twoMembersThatWentSilentTogetherAreRedOnlyUntilBothAreReplaced() {
+	void twoMembersThatWentSilentTogetherRemainAWarningAfterTwoMinutes() {
 		String script = """
 				allAlive();
-				const lost = [0, 4].map((i) => Object.assign(answer.members[i], { state: 'FAILED', since: ago(0.5) }));
-				Object.assign(answer.status, { silentTogether: lost.map(({ name }) => name), suspicionsPerMinute: 2,
+				const lost = [0, 4].map((i) => Object.assign(answer.members[i], { state: 'FAILED', since: ago(%d) }));
+				Object.assign(answer.status, { silentTogether: lost.map(({ name }) => name),
 					warnings: ['They went silent together, which may be a network partition.'] });
-				answer.events = lost.slice(0, %d).map(({ metadata }, i) => {
-					answer.members.push({ ...answer.members[1], id: `new-${i}`, name: `new-${i}`, metadata });
-					return { kind: 'Joined', id: `new-${i}`, member: `new-${i}`, time: ago(0.1) };
-				});
 				const cluster = read(answer);
-				return [cluster.facts[0].symbol, figures(cluster)[0].isBad, figures(cluster)[3].isBad].join(' ');
+				return [cluster.facts[0].symbol, figures(cluster)[0].isBad].join(' ');
 				""";
-		assertThat(evaluate(script.formatted(1))).isEqualTo("zone true true");
-		assertThat(evaluate(script.formatted(2))).isEqualTo("trouble false false");
+		assertThat(evaluate(script.formatted(1))).isEqualTo("zone true");
+		assertThat(evaluate(script.formatted(3))).isEqualTo("trouble false");
 	}
 
 	@Test
-	void aFailureStaysReplacedWhenItsReplacementRestarts() {
+	void aNewNodeClaimsNothingAboutAMemberBeforeItHasFoundIt() {
 		assertThat(evaluate("""
+				const { story } = await import('./gossip/page/story.js');
 				allAlive();
-				const { metadata } = Object.assign(answer.members[0], { state: 'FAILED', since: ago(5) });
-				answer.members.push({ ...answer.members[1], id: 'second', name: 'new', metadata });
-				answer.events = [{ kind: 'Joined', id: 'second', member: 'new', time: ago(1) },
-					{ kind: 'Joined', id: 'first', member: 'new', time: ago(4) }];
-				return read(answer).facts[0].title;
-				""")).isEqualTo("All 12 members are healthy");
-	}
-
-	/** The failed member was suspected from six minutes ago until five. */
-	@ParameterizedTest
-	@CsvSource({ "orders, 5.5, alive", "orders, 6.1, failed", "quotes, 5.5, failed" })
-	void aNodeThatHasFoundAMemberOfItsServiceSuspectedIsItsReplacement(String service, double minutes, String symbol) {
-		assertThat(evaluate("""
-				allAlive();
-				const { id, name: member } = Object.assign(answer.members[4], { state: 'FAILED', since: ago(5) });
-				answer.members.find((each) => each.id === answer.node.id).metadata['gossip.service'] = '%s';
-				answer.events = [{ kind: 'Failed', id, member, time: ago(5), suspectedMillis: 60_000 },
-					{ kind: 'Joined', change: 'found', id, member, time: ago(%s) }];
-				return read(answer).facts[0].symbol;
-				""".formatted(service, minutes))).isEqualTo(symbol);
+				answer.members = answer.members.slice(0, 3);
+				answer.members.forEach(({ metadata }, i) => metadata['gossip.started'] = ago(i ? 60 : 0.8));
+				answer.events = [[2, 0.25], [1, 0.75]].map(([i, age]) => ({ kind: 'Joined', change: 'found',
+					id: answer.members[i].id, member: answer.members[i].name, time: ago(age) }));
+				const cluster = read(answer);
+				const picture = times(cluster, 900, true);
+				const left = (path) => parseFloat(path.getAttribute('d').slice(1));
+				const ticks = [...picture.querySelectorAll('.grid')].map(left);
+				const begins = [...picture.querySelectorAll('.life.alive')].map((bar) => ticks.indexOf(left(bar)));
+				return [cluster.facts[0].title, begins.sort(), ...story(cluster, answer.events).map(({ what }) => what)]
+					.join('; ');
+				""")).isEqualTo("All 3 members are healthy; -1,1,3; found 1 member; started and found 1 member");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "9, Joined, All 12 members healthy since this node started", "11, Joined, All 12 members are healthy",
-			"9, Joined Failed Joined, All 12 members are healthy", "9, '', All 12 members are healthy" })
-	void aNewNodeClaimsHealthSinceItsStartOnlyIfItKnowsThatNoneFailed(int minutes, String events, String title) {
-		assertThat(evaluate("""
-				allAlive();
-				answer.members.forEach(({ id, metadata }) => metadata['gossip.started'] =
-					ago(id === answer.node.id ? %d : 60));
-				const { id, name: member } = answer.members[1];
-				answer.events = '%s'.split(' ').filter(Boolean).map((kind, i) =>
-					({ kind, change: kind === 'Joined' ? 'found' : undefined, id, member, time: ago(i) }));
-				return read(answer).facts[0].title;
-				""".formatted(minutes, events))).isEqualTo(title);
-	}
-
-	/** Each step is an event of an unnamed instance: its kind, its id and its port. */
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			Left a 1, Failed b 2, Joined c 1               | alive
-			Failed a 1, Joined c 3, Failed b 2, Joined d 1 | alive
-			Failed a 1, Failed b 2, Joined c 1             | failed
-			Failed b 2, Failed a 1, Joined c 1             | failed
-			Failed b 2, Left a 1, Joined c 3               | alive
-			Failed b 2, Left a 1, Joined c 1               | failed
-			Joined c 1, Failed a 1, Failed b 2, Joined d 3 | alive
-			""")
-	void anInstanceAtAUsedAddressReplacesAnotherUnlessItFillsItsOwnVacancy(String steps, String symbol) {
-		assertThat(evaluate("""
-				allAlive();
-				const added = new Map();
-				answer.events = '%s'.split(', ').map((step, i) => {
-					const [kind, id, port] = step.split(' ');
-					const [name, time] = [`orders@10.0.1.1:${port}`, ago(5 - i)];
-					const state = { Joined: 'ALIVE', Left: 'LEFT', Failed: 'FAILED' }[kind];
-					if (added.get(name)?.state !== 'ALIVE') {
-						added.set(name, { ...answer.members[0], id, name, state, since: time });
-					}
-					return { kind, id, member: name, time };
-				}).reverse();
-				answer.members.push(...added.values());
-				return read(answer).facts[0].symbol;
-				""".formatted(steps))).isEqualTo(symbol);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "Failed, Joined", "Joined, Failed" })
-	void theLaneAndTheHistoryOfANameShowTheCrashOfItsEarlierProcess(String first, String second) {
+	@CsvSource({ "ALIVE, true", "SUSPECT, true", "FAILED, false", "LEFT, false" })
+	void onlyARunningMemberOffersALinkToItsPage(String state, boolean hasLink) {
 		assertThat(evaluate("""
 				const { details } = await import('./gossip/page/side.js');
-				const { id, name: member } = answer.members[1];
-				answer.events = ['%s', '%s'].map((kind, i) =>
-					({ kind, id: kind === 'Failed' ? 'earlier' : id, member, time: ago(0.5 - i / 10) })).reverse();
-				const cluster = read({ ...answer, members: [answer.members[1]] });
-				const symbols = [...times(cluster, 900, true).querySelectorAll('.symbol')];
-				return symbols.map(({ classList }) => classList[1]).join()
-					+ details(cluster, cluster.members[0]).at(-1).textContent;
-				""".formatted(first, second))).matches("failed,joined.*payments-1 is back.*payments-1 failed.*");
-	}
-
-	/** Each step is the kind of an event and the process, all at one address. */
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			Joined b, Failed a, Failed b | FAILED | Failed a, Joined b, Failed b
-			Joined a, Joined b, Failed a, Suspected b | SUSPECT | Joined a, Failed a, Joined b, Suspected b
-			Joined b, Failed a, Joined c, Failed b | ALIVE | Failed a, Joined b, Failed b, Joined c
-			Joined b, Joined a, Failed a, Updated b | ALIVE | Joined a, Failed a, Joined b, Updated b
-			Joined b, Joined a, Failed a, Failed b | FAILED | Joined a, Failed a, Joined b, Failed b
-			Joined b, Joined a, Failed a, Left b | LEFT | Joined a, Failed a, Joined b, Left b
-			Failed a, Joined a, Joined b, Failed a | ALIVE | Failed a, Joined a, Failed a, Joined b
-			""")
-	void theEventsOfEachProcessPrecedeTheJoinOfItsSuccessor(String steps, String lastState, String expected) {
-		assertThat(evaluate("""
-				const { name: member } = answer.members[1];
-				answer.events = '%s'.split(', ').map((step) => step.split(' '))
-					.map(([kind, id], i) => ({ kind, id, member, time: ago(5 - i) })).reverse();
-				Object.assign(answer.members[1], { id: answer.events.map(({ id }) => id).sort().at(-1), state: '%s' });
-				return read(answer).events.reverse().map(({ kind, id }) => `${kind} ${id}`).join(', ');
-				""".formatted(steps, lastState))).isEqualTo(expected);
+				const { name } = Object.assign(answer.members[1], { state: '%s' });
+				const cluster = read(answer);
+				return String(details(cluster, cluster.named.get(name)).some((part) => part.querySelector('a')));
+				""".formatted(state))).isEqualTo(String.valueOf(hasLink));
 	}
 
 	@ParameterizedTest
@@ -294,13 +227,35 @@ class PageModelIT {
 
 	@ParameterizedTest
 	@CsvSource({ "node 1, node-1", "node2, node-2", "NODE_2 version=1, node-2", "node1 version=2, ''",
-			"node, node-1 node-2 node-12" })
+			"node, node-1 node-2 node-12", "node 1 alive, node-1", "alive node2, node-2", "node2 alive, node-2",
+			"node 2 failed, ''", "no-de12, node-12" })
 	void aSearchFindsANameWhateverSeparatesItsWords(String query, String names) {
 		assertThat(evaluate("""
 				const members = ['node-1', 'node-2', 'node-12']
 					.map((name) => ({ ...answer.members[0], name, metadata: { version: '1' } }));
 				return matching(members, '%s').map(({ name }) => name).join(' ');
 				""".formatted(query))).isEqualTo(names);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "node 1", "node 1 alive", "node1" })
+	void theNumberOfAMissingNameIsNotFoundInALabel(String query) {
+		assertThat(evaluate("""
+				const members = ['node-2', 'node-12']
+					.map((name) => ({ ...answer.members[0], name, metadata: { version: '1' } }));
+				return matching(members, '%s').map(({ name }) => name).join(' ');
+				""".formatted(query))).isEmpty();
+	}
+
+	@Test
+	void backDoesNotReopenAMemberThatEscapeHasClosed() {
+		browser.evaluate("document.querySelector('#side li [data-open]').click()");
+		assertThat(browser.text("#side .title")).isNotEmpty();
+		assertThat(evaluate("""
+				document.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+				await navigation.back().finished;
+				return location.href;
+				""")).isEqualTo(url);
 	}
 
 	@Test
@@ -422,19 +377,14 @@ class PageModelIT {
 	}
 
 	@Test
-	void aMemberThatThisNodeHasFoundDidNotBeginThen() {
+	void theHistoryOfAMemberThatThisNodeHasFoundSaysThatItWasRunningBefore() {
 		assertThat(evaluate("""
 				const { details } = await import('./gossip/page/side.js');
-				const { id, name: member, metadata } = answer.members[1];
-				metadata['gossip.started'] = ago(60);
+				const { id, name: member } = answer.members[1];
 				answer.events = [{ kind: 'Joined', change: 'found', id, member, time: ago(0.2) }];
 				const cluster = read({ ...answer, members: [answer.members[1]] });
-				const picture = times(cluster, 900, true);
-				const left = (selector) => Math.min(...[...picture.querySelectorAll(selector)]
-					.map((path) => parseFloat(path.getAttribute('d').slice(1))));
-				const history = details(cluster, cluster.members[0]).at(-1).textContent;
-				return `${left('.life.alive') - left('.grid')} ${history}`;
-				""")).startsWith("0 ").endsWith("payments-1 was already running when this node found it");
+				return details(cluster, cluster.members[0]).at(-1).textContent;
+				""")).endsWith("payments-1 was already running when this node found it");
 	}
 
 	@ParameterizedTest

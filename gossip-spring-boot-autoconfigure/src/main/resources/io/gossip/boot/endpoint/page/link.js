@@ -16,7 +16,7 @@ export function changeLink(change) {
 	const { view, ...rest } = { ...readLink(), ...change };
 	const parts = [view !== 'map' && encodeURIComponent(view ?? ''),
 		String(new URLSearchParams(Object.entries(rest).filter(([, value]) => value)))].filter(Boolean);
-	// Opening or closing a member is a step that Back undoes.
-	const method = Boolean(rest.member) === Boolean(readLink().member) ? 'replaceState' : 'pushState';
+	// Only opening a member is a step that Back undoes.
+	const method = rest.member && !readLink().member ? 'pushState' : 'replaceState';
 	history[method](null, '', parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
 }

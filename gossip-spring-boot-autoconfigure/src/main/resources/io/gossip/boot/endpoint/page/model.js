@@ -1,6 +1,5 @@
 // Reads the answer of the endpoint: which members there are, and what is wrong.
 
-import { pastFailures, RECENT_MILLIS } from './failures.js';
 import { shorten } from './text.js';
 import { ago, count, digits, duration, list } from './words.js';
 
@@ -33,11 +32,17 @@ export function look({ state, availability, tcpFails, isPast }) {
 		: { symbol: state.toLowerCase(), word: STATES[state], rank: { SUSPECT: 0, FAILED: 1, LEFT: 98 }[state] ?? 99 };
 }
 
+/** A failure colours the headline and counts in the figures for this long. After that, the page only mentions it. */
+const FAILURE_MILLIS = 120_000;
+
+/** After ten minutes, a member that left is no longer on the map, and this node is no longer new. */
+const RECENT_MILLIS = 600_000;
+
 /** The threshold of the alert GossipJobOverdue. */
 const OVERDUE_MILLIS = 300_000;
 
-/** The words of a search: key="whole value", key=beginning, the same with a colon or spaces, or any text. */
-const WORDS = /([^\s=]+(?=\s*=)|[^\s=:]+)\s*[=:]\s*(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
+/** The words of a search: key="whole value", key=beginning, the same with a colon or spaces, a word with its number, or any text. */
+const WORDS = /([^\s=]+(?=\s*=)|[^\s=:]+)\s*[=:]\s*(?:("(?:\\.|[^"\\])*")|(\S*))|(?=\S*\p{L})\S+\s+\d+(?!\S)|\S+/gu;
 
 /** The address in a default name, or an IP address in a label. */
 const ADDRESS = /@.*:\d+$|(\d+\.){3}\d+(:\d+)?/g;
@@ -50,9 +55,8 @@ export function read(answer, staleMillis = 0) {
 	const now = Date.parse(answer.time) + staleMillis;
 	const heard = new Map(answer.views.flatMap((view, i) => Object.entries(view.heardMillisAgo)
 		.map(([name, millis]) => [name, { millis: millis + staleMillis, view: view.viewHash, isOther: i > 0 }])));
-	const events = inOrderOfProcesses(answer);
 	const unreachable = answer.zones.filter((zone) => !zone.reachable).map((zone) => zone.name);
-	const all = withoutReplaced(answer.members.map((member) => ({
+	const known = answer.members.map((member) => ({
 		...member,
 		isSelf: member.id === answer.node.id,
 		isCut: unreachable.includes(member.zone),
@@ -61,13 +65,14 @@ export function read(answer, staleMillis = 0) {
 		isStale: staleMillis > 0,
 		heard: heard.get(member.name),
 		accusers: member.accusers ?? []
-	}))).sort((a, b) => byName(a.name, b.name));
-	const past = pastFailures({ ...answer, events }, all.filter(({ state }) => state === 'FAILED'), now);
-	all.forEach((member) => Object.assign(member, { isPast: past.has(member.id) }));
+	})).sort((a, b) => byName(a.name, b.name));
+	const failures = [...known.filter(({ state }) => state === 'FAILED'), ...hiddenFailures(answer, now)]
+		.map((failure) => Object.assign(failure, { isPast: failure.sinceMillis > FAILURE_MILLIS }));
+	const all = withoutReplaced(known);
 	const members = all.filter((member) => member.state !== 'LEFT' || isRecent(member));
 	const zones = new Map(answer.zones.map((zone) => [zone.name, { ...zone, members: [] }]));
 	members.forEach((member) => zones.get(member.zone)?.members.push(member));
-	const cluster = { ...answer, now, members, events, heard, isStale: staleMillis > 0, self: all.find(({ isSelf }) => isSelf),
+	const cluster = { ...answer, now, members, failures, heard, isStale: staleMillis > 0, self: all.find(({ isSelf }) => isSelf),
 		named: new Map(all.map((member) => [member.name, member])),
 		zones: [...zones.values()].filter((zone) => zone.members.length).sort((a, b) => byName(a.name, b.name)) };
 	if (!['JOINING', 'JOINED'].includes(answer.node.phase)) {
@@ -108,25 +113,18 @@ function withoutReplaced(members) {
 	return members.filter((member) => !isGone(member) || last.get(member.name) === member);
 }
 
-/**
- * Puts the events of a process before the join of its successor under the same name, which this node may notice first.
- * A new node finds the processes of a name in any order, so the successor is the one that ends later or still runs.
- */
-function inOrderOfProcesses({ members, events }) {
-	const firstJoins = [...new Map(events.filter(({ kind }) => kind === 'Joined').map((join) => [join.id, join])).values()];
-	const ends = new Map([...events.map(({ id, time }) => [id, Date.parse(time)]).reverse(),
-		...members.filter(({ state }) => state === 'ALIVE').map(({ id }) => [id, Infinity])]);
-	return events.map((event) => {
-		const successors = firstJoins.filter(({ id, member }) => member === event.member && ends.get(id) > ends.get(event.id));
-		const latest = Math.min(...successors.map(({ time }) => Date.parse(time) - 1));
-		return latest < Date.parse(event.time) ? { ...event, time: new Date(latest).toISOString() } : event;
-	}).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+/** Returns the recent failures that only the events know, because the view hides a process once another has its address. */
+function hiddenFailures({ members, events }, now) {
+	const last = new Map(events.filter(({ kind }) => ['Joined', 'Failed'].includes(kind)).reverse().map((event) => [event.id, event]));
+	members.filter(({ state }) => state !== 'LEFT').forEach(({ id }) => last.delete(id));
+	return [...last.values()].filter(({ kind }) => kind === 'Failed')
+		.map(({ id, member, time }) => ({ id, name: member, sinceMillis: now - Date.parse(time) })).filter(isRecent);
 }
 
 export const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;
 
 /** Returns when a member's process has started, or NaN. */
-export const startOf = (member) => Date.parse(member?.metadata['gossip.started']);
+export const startOf = (member) => Date.parse(member?.metadata?.['gossip.started']);
 
 /** Returns the name of a member's service, or an empty text. */
 export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
@@ -146,26 +144,33 @@ function fieldsOf(member) {
 	return { member, shown, all: [...shown, ...lower(Object.entries(metadata))] };
 }
 
-/** A bare number would be found in almost every address and id, so it must be all of a port or an id. */
-const contains = ([key, value], text) => (!/^\d+$/.test(text) ? value.includes(text)
-	: ['address', 'port', 'id'].includes(key) ? value === text : value.replace(ADDRESS, '').includes(text));
+/** Returns a test of whether a field has a word. Separators are ignored, so that node 2 finds node-2 and Node2, but not node-20. */
+function containing(word) {
+	if (/^\d+$/.test(word)) {
+		// A bare number would be found in almost every address and id, so it must be all of a port or an id.
+		return ([key, value]) => (['address', 'port', 'id'].includes(key) ? value === word : value.replace(ADDRESS, '').includes(word));
+	}
+	if (!/\p{L}/u.test(word)) {
+		return ([, value]) => value.includes(word);
+	}
+	const isNumbered = /(^\D+|[\W_])\d+$/.test(word);
+	const pattern = new RegExp(word.match(/\p{L}|\d+/gu).join('[^\\p{L}\\d]*') + (isNumbered ? '(?!\\d)' : ''), 'u');
+	return ([, value]) => pattern.test(value);
+}
 
 /** Returns " node 2 " for node-2, node_2 and Node2. */
 const spaced = (text) => ` ${text.toLowerCase().match(/\p{L}+|\d+/gu)?.join(' ')} `;
 
-/** Returns the members that have all words of a search. Those with a numbered name or an exact value come instead of others. */
+/** Returns the members that have all words of a search. For a key, those with the exact value come instead of others. */
 export function matching(members, query) {
-	const words = [...query.toLowerCase().matchAll(WORDS)];
-	const name = spaced(words.filter(([, key]) => !key).map(([word]) => word).join(' '));
-	const named = /\p{L} \d/u.test(name) ? members.filter((member) => spaced(member.name).includes(name)) : [];
-	const everybody = (named.length ? named : members).map(fieldsOf);
-	const tests = words.filter(([, key]) => key || !named.length).map(([word, key, whole, start]) => {
+	const everybody = members.map(fieldsOf);
+	const tests = [...query.toLowerCase().matchAll(WORDS)].map(([word, key, whole, start]) => {
 		const has = (isWanted) => ({ all }) => all.some(([each, value]) => each === key && isWanted(value));
 		const exact = has((value) => (whole ? JSON.stringify(value) === whole : value === start));
 		const byKey = whole || (start && everybody.some(exact)) ? exact : has((value) => value.startsWith(start));
 		// What looks like key:value may also be an address.
-		return (fields) => byKey(fields)
-			|| word.split(/\s+/).every((text) => fields.shown.some((field) => contains(field, text)));
+		const parts = (key ? word.split(/\s+/) : [word]).map(containing);
+		return (fields) => byKey(fields) || parts.every((part) => fields.shown.some(part));
 	});
 	return everybody.filter((fields) => tests.every((test) => test(fields))).map(({ member }) => member);
 }
@@ -213,7 +218,7 @@ function* facts(cluster) {
 			text: (accusers.length ? `Suspected by ${list(accusers)}. ` : '')
 				+ `Without an answer, ${suspects.length === 1 ? 'it is' : 'they are'} declared failed.` };
 	}
-	const failed = reached.filter((member) => member.state === 'FAILED' && !member.isPast && !silent.includes(member));
+	const failed = cluster.failures.filter((member) => !member.isCut && !member.isPast && !silent.includes(member));
 	if (failed.length) {
 		yield { symbol: 'failed', title: who(failed, 'failed'), text: whyFailed(cluster, failed), isAlwaysNamed: true };
 	}
@@ -233,11 +238,10 @@ function* facts(cluster) {
 }
 
 /** Returns a fact about the failures that are over, which never becomes the headline. */
-function* history({ members }) {
-	const past = members.filter(({ isPast }) => isPast);
+function* history({ failures }) {
+	const past = failures.filter(({ isPast }) => isPast);
 	if (past.length) {
-		yield { symbol: 'left', title: who(past, `failed ${ago(past[0].sinceMillis)}`.replace(/now$/, 'just now'), 'failed earlier'),
-			isAlwaysNamed: true };
+		yield { symbol: 'left', title: who(past, `failed ${ago(past[0].sinceMillis)}`, 'failed earlier'), isAlwaysNamed: true };
 	}
 }
 
@@ -272,13 +276,9 @@ function* withoutCalls(members) {
 	}
 }
 
-/** A new node knows no failure from before its start. For the time since, it needs a history that is complete. */
-function allIsWell({ members, heard, self, events }) {
+function allIsWell({ members, heard }) {
 	const size = members.filter((member) => member.state === 'ALIVE').length;
-	const isNew = self && isRecent(self) && members.some((member) => startOf(member) < startOf(self));
-	const sawNoFailure = events.some(({ change }) => change === 'found') && !events.some(({ kind }) => kind === 'Failed');
-	const health = isNew && sawNoFailure ? 'healthy since this node started' : 'are healthy';
-	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members ${health}` : 'This node is the only member',
+	return { symbol: 'alive', title: size > 1 ? `All ${digits(size)} members are healthy` : 'This node is the only member',
 		text: heard.size ? 'Nobody is suspected, and all see the same members.' : '' };
 }
 
@@ -325,20 +325,21 @@ export function cause({ processEnded, accuser, suspectedMillis, confirmations })
 }
 
 /** Returns the five figures: a value, what it is part of, and what it means. */
-export function figures({ node, status, members, zones, spread }) {
-	const known = members.filter((member) => member.state !== 'LEFT' && !member.isPast).length;
+export function figures({ node, status, members, failures, zones, spread }) {
+	const known = members.filter(({ state }) => ['ALIVE', 'SUSPECT'].includes(state)).length
+		+ failures.filter(({ isPast }) => !isPast).length;
 	const alive = members.filter((member) => member.state === 'ALIVE' && !member.isCut).length;
 	const noun = Math.max(alive, known) === 1 ? 'member' : 'members';
 	const agree = Math.floor(100 * (1 - status.divergence));
 	const { suspicionsPerMinute } = status;
 	return [
-		{ value: digits(alive), of: (alive < known || members.some(({ isPast }) => isPast)) && `of ${digits(known)}`, isBad: alive < known,
+		{ value: digits(alive), of: (alive < known || failures.length > 0) && `of ${digits(known)}`, isBad: alive < known,
 			text: zones.every((zone) => zone.reachable) ? `${noun} alive` : `${noun} in reach` },
 		{ value: `${agree} %`, text: 'of the views agree', isBad: agree < 100 },
 		{ value: spread ? duration(spread.medianMillis) : '–', of: spread && `99 %: ${duration(spread.p99Millis)}`,
 			text: 'for updates to arrive' },
 		{ value: digits(suspicionsPerMinute), text: `suspicion${suspicionsPerMinute === 1 ? '' : 's'} a minute`,
-			isBad: suspicionsPerMinute > members.filter(({ isPast, sinceMillis }) => isPast && sinceMillis < 60_000).length },
+			isBad: suspicionsPerMinute > 0 },
 		isStarting(node, members) ? { value: 'starting', text: 'this node', isBad: false } : ownFigure(node, status)
 	];
 }

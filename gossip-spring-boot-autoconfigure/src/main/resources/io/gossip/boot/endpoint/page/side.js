@@ -144,7 +144,7 @@ export function details(cluster, member) {
 		button({ 'data-open': '', 'data-member': id }, '← What happened'),
 		html('h2', { class: 'title', tabindex: -1, 'data-member': id }, member.name),
 		html('p', {}, member.isSelf ? 'You see the cluster through its eyes'
-			: linkTo(member, 'See the cluster through its eyes')),
+			: ['ALIVE', 'SUSPECT'].includes(state) && linkTo(member, 'See the cluster through its eyes')),
 		html('dl', {}, [...Object.entries(facts), ...labels, ['id', id]].filter(([, value]) => value)
 			.map(([name, value]) => html('div', {}, html('dt', {}, name), html('dd', {}, value)))),
 		html('h2', {}, 'Its history'),

@@ -49,7 +49,7 @@ export function entries(events) {
 		if (isInternal(event)) {
 			continue;
 		}
-		const before = last.get(event.member);
+		const before = last.get(event.id);
 		if ((before?.kind === 'Suspected' && ['Failed', 'Recovered'].includes(entry.kind))
 			|| (before?.kind === 'not-ready' && entry.kind === 'draining' && entry.at - before.at < GAP_MILLIS)) {
 			found.delete(before);
@@ -62,7 +62,7 @@ export function entries(events) {
 			}
 		}
 		if (!isZone) {
-			last.set(event.member, entry);
+			last.set(event.id, entry);
 		}
 		entry.symbol = KINDS[entry.kind][0];
 		found.add(entry);
@@ -106,7 +106,7 @@ function line(cluster, group, member) {
 	const names = [...new Set(group.map((entry) => entry.subject))].sort();
 	const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
 	if (kind === 'found' && !member) {
-		return { symbol, at, who: 'This node', what: `${arrival(cluster, at)}found ${count(names.length, 'member')}`,
+		return { symbol, at, who: 'This node', what: `${arrival(cluster, group.at(-1).at)}found ${count(names.length, 'member')}`,
 			why: list(names) + where(members) };
 	}
 	if (names.length === 1) {
@@ -119,9 +119,10 @@ function line(cluster, group, member) {
 	return { symbol, at, who: count(names.length, kind.startsWith('Zone') ? 'zone' : 'member'), what: many, why };
 }
 
-/** Returns how this node came to find members that were there before it. */
-function arrival({ self }, at) {
-	if (at - startOf(self) > RESTART_MILLIS) {
+/** Returns how this node came to find members that were there before it, unless it had already found others since. */
+function arrival({ self, events }, at) {
+	const isEarlier = ({ change, time }) => change === 'found' && Date.parse(time) < at && !(Date.parse(time) < startOf(self));
+	if (at - startOf(self) > RESTART_MILLIS || events.some(isEarlier)) {
 		return '';
 	}
 	return at >= Date.parse(self?.metadata['gossip.rejoined']) ? 'rejoined and ' : 'started and ';

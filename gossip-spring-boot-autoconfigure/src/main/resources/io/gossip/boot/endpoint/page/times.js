@@ -1,7 +1,7 @@
-// Draws the time line: a lane for each member of a small cluster, else for each zone.
+// Draws the time line: a lane for each process of a small cluster, else for each zone.
 
 import { svg, symbol } from './dom.js';
-import { startOf } from './model.js';
+import { byName, startOf } from './model.js';
 import { entries, grouped } from './story.js';
 import { fit, widthOf } from './text.js';
 import { digits, span } from './words.js';
@@ -28,8 +28,8 @@ export function times(cluster, width, isSmall, most = MAX_LANES) {
 	const step = stepMillis(all.map(({ age }) => age));
 	const shown = all.filter(({ age }) => age <= 4 * step);
 	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : cluster.named.get(event.member)?.zone);
-	const lanes = isSmall ? busiest(changed(cluster.members, shown), shown.map(({ subject }) => subject), most)
-		: busiest(cluster.zones, shown.map(({ event }) => zoneOf(event)), most);
+	const lanes = isSmall ? busiest(processes(cluster, shown), 'id', shown.map(({ event }) => event.id), most)
+		: busiest(cluster.zones, 'name', shown.map(({ event }) => zoneOf(event)), most);
 	// If the names would leave too little room, they are shortened, or on a phone each stands above its lane.
 	const names = Math.max(130, ...lanes.map(({ name }) => widthOf(name) + 12));
 	const [left, above] = names > width * 0.4 && width < 600 ? [26, 16] : [Math.min(names, width * 0.4), 0];
@@ -49,27 +49,27 @@ export function times(cluster, width, isSmall, most = MAX_LANES) {
 	}));
 }
 
-/** Returns the zones or members that had the last events. If there is room, others follow. */
-function busiest(lanes, names, most) {
-	const rank = ({ name }) => (names.includes(name) ? names.indexOf(name) : names.length);
+/** Returns the zones or processes that had the last events, whose subjects are given. If there is room, others follow. */
+function busiest(lanes, key, subjects, most) {
+	const rank = (lane) => (subjects.includes(lane[key]) ? subjects.indexOf(lane[key]) : subjects.length);
 	const chosen = [...lanes].sort((a, b) => rank(a) - rank(b)).slice(0, most);
 	return lanes.filter((lane) => chosen.includes(lane));
 }
 
-/** Returns all members of a tiny cluster, else those with an event, else this node. */
-function changed(members, shown) {
-	const found = members.filter(({ name }) => members.length < MAX_LANES || shown.some(({ event }) => event.member === name));
-	return found.length ? found : members.filter((member) => member.isSelf);
+/** Returns all processes of a tiny cluster, else those with an event, else this node. The view may no longer have them. */
+function processes({ members }, shown) {
+	const withEvents = new Map(shown.map(({ event: { id, member } }) => [id, { id, name: member }]));
+	const all = new Map([...withEvents, ...members.map((member) => [member.id, member])]);
+	const found = [...all.values()].filter(({ id }) => members.length < MAX_LANES || withEvents.has(id));
+	return found.length ? found.sort((a, b) => byName(a.name, b.name)) : members.filter((member) => member.isSelf);
 }
 
-/** Draws the states of all processes of one name: a bar for each, and a symbol at each change. */
-function life({ events, now }, member, x, y) {
-	const own = events.filter((event) => event.member === member.name && STATE_AFTER[event.kind]).reverse();
-	// A member that this node has found did not begin then, but at its own start.
-	const first = own[0]?.change === 'found' ? 'found' : own[0]?.kind;
-	let state = { Joined: 'left', Recovered: 'suspect' }[first] ?? 'alive';
-	const start = first === 'found' ? Math.min(startOf(member) || -Infinity, Date.parse(own[0].time)) : -Infinity;
-	let from = x(own.length ? now - start : member.sinceMillis ?? Infinity);
+/** Draws the states in which this node has seen a process: a bar for each, and a symbol at each change. */
+function life({ events, now, self }, process, x, y) {
+	const own = events.filter((event) => event.id === process.id && STATE_AFTER[event.kind]).reverse();
+	// Without its join, which may be forgotten, the lane begins when both this node and the process were running.
+	let state = { Joined: 'left', Recovered: 'suspect' }[own[0]?.kind] ?? 'alive';
+	let from = x(own.length ? now - Math.max(startOf(self) || 0, startOf(process) || 0) : process.sinceMillis ?? Infinity);
 	const bar = (to) => to > from && svg('path', { class: `life ${state}`, d: `M${from} ${y}H${to}` });
 	const bars = [];
 	const symbols = [];
@@ -83,7 +83,7 @@ function life({ events, now }, member, x, y) {
 			symbols.push(symbol(state === 'alive' ? 'joined' : state, 15, at, y));
 		}
 	}
-	state = member.state.toLowerCase();
+	state = process.state?.toLowerCase() ?? state;
 	return [bar(x(0)), bars, symbols];
 }
 
