@@ -11,6 +11,7 @@ import io.gossip.boot.properties.LifecycleProperties;
 import io.gossip.boot.properties.PropertyCheck;
 import io.gossip.node.GossipNode;
 
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -21,6 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * The beans that start the node, say when it is ready, and drain and stop it.
@@ -49,11 +51,19 @@ public final class LifecycleConfiguration {
 	GossipLifecycle gossipLifecycleBean(GossipNode node, NodeStarter starter,
 			ObjectProvider<MemberMetadataContributor> contributors, LifecycleProperties properties,
 			ConfigurableApplicationContext context) {
-		if (LoneReplicaWarning.appliesTo(node, context.getEnvironment())) {
-			new LoneReplicaWarning(node).watch();
-		}
 		return new GossipLifecycle(node, starter, contributors.orderedStream().toList(), workTimeout(context),
 				properties, context);
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	InitializingBean gossipLoneReplicaWarning(GossipNode node, Environment environment) {
+		return () -> {
+			if (LoneReplicaWarning.appliesTo(node, environment)) {
+				new LoneReplicaWarning(node).watch();
+			}
+		};
 	}
 
 	@Bean

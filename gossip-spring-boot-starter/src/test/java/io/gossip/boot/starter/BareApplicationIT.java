@@ -121,7 +121,8 @@ class BareApplicationIT {
 					"gossipEffectiveSettings", "gossipReadinessBean", "gossipClusterValues", "gossipGaugesBean",
 					"gossipOwnershipBean", "gossipNodeShutdown", "gossipTypedValues", "gossipJobsBean",
 					"gossipJobRegistrar", "gossipNodeStarter", "gossipDrainDelay", "gossipBuiltInFeatures",
-					"gossipJdbcValues", "gossipValuesGate");
+					"gossipJdbcValues", "gossipValuesGate", "gossipUnknownPropertiesWarning",
+					"gossipInitialRegistration", "gossipLoneReplicaWarning");
 		}
 	}
 
