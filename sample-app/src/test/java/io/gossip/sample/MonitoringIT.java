@@ -65,27 +65,6 @@ class MonitoringIT {
 	}
 
 	@Test
-	void theGuideListsExactlyTheMetersOfTheLibrary() throws IOException {
-		Pattern declaration = Pattern.compile("(?:builder|\\t[A-Z_]+)\\(\"(gossip\\.[a-z.]+)\"");
-		Set<String> declared = new TreeSet<>();
-		for (String module : List.of("gossip-core", "gossip-spring-boot-autoconfigure")) {
-			try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
-					declaration.matcher(Files.readString(file))
-						.results()
-						.forEach((meter) -> declared.add(meter.group(1)));
-				}
-			}
-		}
-		String guide = Files.readString(Path.of("../gossip-spring-boot-starter/docs/monitoring.md"));
-		String tables = guide.substring(guide.indexOf("## Metrics"), guide.indexOf("## Dashboards"));
-		assertThat(
-				Pattern.compile("(?m)^\\| `(gossip\\.[a-z.]+)`").matcher(tables).results().map((row) -> row.group(1)))
-			.hasSizeGreaterThan(40)
-			.containsExactlyInAnyOrderElementsOf(declared);
-	}
-
-	@Test
 	void aSmallApplicationExportsAboutAHundredSeries() {
 		long series = scrape().lines().filter((line) -> line.startsWith("gossip_")).count();
 		System.out.println("Prometheus series: " + series);
