@@ -187,7 +187,7 @@ public final class StateFile {
 		this.file.write(text);
 	}
 
-	/** Returns the file in which the node may once have saved the cluster values. */
+	/** Returns the node's own file of values, from which the shared file adopts them. */
 	public Entries values() {
 		return this.values;
 	}

@@ -91,7 +91,7 @@ public record ValueStoreLocations(@Nullable ValueStore database, @Nullable Path 
 			String shared = StateFile.fileName("cluster", NodeId.ofName(cluster, ""));
 			inDirectory.add(new ValueFile(StateFile.Entries.ofValues(this.stateDirectory, shared),
 					StoreKind.SHARED_FILE, warnings));
-			// Named nodes once had a file of their own.
+			// A named node's own file is a stored format too, so its values are adopted.
 			config.find(Settings.NODE_NAME)
 				.ifPresent((name) -> inDirectory.add(new ValueFile(
 						new StateFile(Objects.requireNonNull(this.stateDirectory), cluster, name).values(),
