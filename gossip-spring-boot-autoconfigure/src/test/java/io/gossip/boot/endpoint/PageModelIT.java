@@ -239,13 +239,29 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "node 1", "node 1 alive", "node1" })
+	@CsvSource({ "node 1", "node 1 alive" })
 	void theNumberOfAMissingNameIsNotFoundInALabel(String query) {
 		assertThat(evaluate("""
 				const members = ['node-2', 'node-12']
 					.map((name) => ({ ...answer.members[0], name, metadata: { version: '1' } }));
 				return matching(members, '%s').map(({ name }) => name).join(' ');
 				""".formatted(query))).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "orders-56", "orders-567c9d8b4-4", "orders567" })
+	void aNameIsFoundWhileItIsBeingTyped(String query) {
+		assertThat(evaluate("""
+				const member = { ...answer.members[0], name: 'orders-567c9d8b4-47zqm' };
+				return String(matching([member], '%s').length);
+				""".formatted(query))).isEqualTo("1");
+	}
+
+	@Test
+	void aFailureKeepsItsLaneWhenThereIsNoRoomForAll() {
+		assertThat(evaluate(AT_ONE_ADDRESS.formatted("Failed a 1, Joined b 0.5, Left b 0.4, Joined c 0.3")
+				+ "return texts(times(read(answer), 900, true, 2)).slice(5).join();"))
+			.isEqualTo("pod-a,pod-c");
 	}
 
 	@Test
@@ -595,7 +611,7 @@ class PageModelIT {
 	@Test
 	void oneMemberIsSingular() {
 		assertThat(evaluate("""
-				answer.members = answer.members.slice(0, 1);
+				Object.assign(answer, { members: answer.members.slice(0, 1), events: [] });
 				return figures(read(answer))[0].text;
 				""")).isEqualTo("member alive");
 	}

@@ -16,7 +16,8 @@ export function changeLink(change) {
 	const { view, ...rest } = { ...readLink(), ...change };
 	const parts = [view !== 'map' && encodeURIComponent(view ?? ''),
 		String(new URLSearchParams(Object.entries(rest).filter(([, value]) => value)))].filter(Boolean);
-	// Only opening a member is a step that Back undoes.
-	const method = rest.member && !readLink().member ? 'pushState' : 'replaceState';
-	history[method](null, '', parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
+	// Opening a member is a step that Back undoes. Closing it is none, and the next member reuses the step.
+	const isStep = rest.member && !readLink().member && !history.state?.isStep;
+	history[isStep ? 'pushState' : 'replaceState'](isStep ? { isStep: true } : history.state, '',
+		parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
 }

@@ -144,8 +144,8 @@ function fieldsOf(member) {
 	return { member, shown, all: [...shown, ...lower(Object.entries(metadata))] };
 }
 
-/** Returns a test of whether a field has a word. Separators are ignored, so that node 2 finds node-2 and Node2, but not node-20. */
-function containing(word) {
+/** Returns a test of whether a field has a word, whatever separates its parts. If it is whole, node2 does not find node-20. */
+function containing(word, isWhole) {
 	if (/^\d+$/.test(word)) {
 		// A bare number would be found in almost every address and id, so it must be all of a port or an id.
 		return ([key, value]) => (['address', 'port', 'id'].includes(key) ? value === word : value.replace(ADDRESS, '').includes(word));
@@ -153,15 +153,14 @@ function containing(word) {
 	if (!/\p{L}/u.test(word)) {
 		return ([, value]) => value.includes(word);
 	}
-	const isNumbered = /(^\D+|[\W_])\d+$/.test(word);
-	const pattern = new RegExp(word.match(/\p{L}|\d+/gu).join('[^\\p{L}\\d]*') + (isNumbered ? '(?!\\d)' : ''), 'u');
+	const pattern = new RegExp(word.match(/\p{L}|\d+/gu).join('[^\\p{L}\\d]*') + (isWhole && /\d$/.test(word) ? '(?!\\d)' : ''), 'u');
 	return ([, value]) => pattern.test(value);
 }
 
 /** Returns " node 2 " for node-2, node_2 and Node2. */
 const spaced = (text) => ` ${text.toLowerCase().match(/\p{L}+|\d+/gu)?.join(' ')} `;
 
-/** Returns the members that have all words of a search. For a key, those with the exact value come instead of others. */
+/** Returns the members that have all words of a search. Those with the exact value or number come instead of others. */
 export function matching(members, query) {
 	const everybody = members.map(fieldsOf);
 	const tests = [...query.toLowerCase().matchAll(WORDS)].map(([word, key, whole, start]) => {
@@ -169,8 +168,12 @@ export function matching(members, query) {
 		const exact = has((value) => (whole ? JSON.stringify(value) === whole : value === start));
 		const byKey = whole || (start && everybody.some(exact)) ? exact : has((value) => value.startsWith(start));
 		// What looks like key:value may also be an address.
-		const parts = (key ? word.split(/\s+/) : [word]).map(containing);
-		return (fields) => byKey(fields) || parts.every((part) => fields.shown.some(part));
+		const byText = (isWhole) => {
+			const parts = (key ? word.split(/\s+/) : [word]).map((part) => containing(part, isWhole));
+			return ({ shown }) => parts.every((part) => shown.some(part));
+		};
+		const byWord = byText((!key && /\s/.test(word)) || everybody.some(byText(true)));
+		return (fields) => byKey(fields) || byWord(fields);
 	});
 	return everybody.filter((fields) => tests.every((test) => test(fields))).map(({ member }) => member);
 }
@@ -312,7 +315,7 @@ function whyFailed({ events }, failed) {
 	const event = events.find((each) => each.kind === 'Failed' && each.id === last.id);
 	const when = ago(last.sinceMillis).replace('now', 'just now');
 	const why = event ? `: ${cause(event)}` : '';
-	return failed.length > 1 ? `${list(failed.map((member) => member.name))}, the last one ${when}${why}.`
+	return failed.length > 1 ? `${list([...new Set(failed.map((member) => member.name))])}, the last one ${when}${why}.`
 		: `It failed ${when}${why}.`;
 }
 

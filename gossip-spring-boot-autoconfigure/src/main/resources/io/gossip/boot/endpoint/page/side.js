@@ -148,6 +148,6 @@ export function details(cluster, member) {
 		html('dl', {}, [...Object.entries(facts), ...labels, ['id', id]].filter(([, value]) => value)
 			.map(([name, value]) => html('div', {}, html('dt', {}, name), html('dd', {}, value)))),
 		html('h2', {}, 'Its history'),
-		lines(cluster, cluster.events.filter((event) => event.member === member.name && !event.kind.startsWith('Zone')), member)
+		lines(cluster, cluster.events.filter((event) => event.id === id && !event.kind.startsWith('Zone')), member)
 	];
 }

@@ -110,7 +110,7 @@ function line(cluster, group, member) {
 			why: list(names) + where(members) };
 	}
 	if (names.length === 1) {
-		return { symbol, at, who: names[0], id: members[0]?.id, what: one, why: explain(kind, event) };
+		return { symbol, at, who: names[0], id: members.find(({ id }) => id === event.id)?.id, what: one, why: explain(kind, event) };
 	}
 	let why = list(names) + where(members);
 	if (typeof event.processEnded === 'boolean') {
@@ -121,11 +121,13 @@ function line(cluster, group, member) {
 
 /** Returns how this node came to find members that were there before it, unless it had already found others since. */
 function arrival({ self, events }, at) {
-	const isEarlier = ({ change, time }) => change === 'found' && Date.parse(time) < at && !(Date.parse(time) < startOf(self));
+	const rejoined = Date.parse(self?.metadata['gossip.rejoined']);
+	const from = at >= rejoined ? rejoined : 0;
+	const isEarlier = ({ change, time }) => change === 'found' && Date.parse(time) >= from && Date.parse(time) < at;
 	if (at - startOf(self) > RESTART_MILLIS || events.some(isEarlier)) {
 		return '';
 	}
-	return at >= Date.parse(self?.metadata['gossip.rejoined']) ? 'rejoined and ' : 'started and ';
+	return from ? 'rejoined and ' : 'started and ';
 }
 
 function explain(kind, event) {

@@ -28,7 +28,8 @@ export function times(cluster, width, isSmall, most = MAX_LANES) {
 	const step = stepMillis(all.map(({ age }) => age));
 	const shown = all.filter(({ age }) => age <= 4 * step);
 	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : cluster.named.get(event.member)?.zone);
-	const lanes = isSmall ? busiest(processes(cluster, shown), 'id', shown.map(({ event }) => event.id), most)
+	const failuresFirst = [...shown.filter(({ kind }) => kind === 'Failed'), ...shown];
+	const lanes = isSmall ? busiest(processes(cluster, shown), 'id', failuresFirst.map(({ event }) => event.id), most)
 		: busiest(cluster.zones, 'name', shown.map(({ event }) => zoneOf(event)), most);
 	// If the names would leave too little room, they are shortened, or on a phone each stands above its lane.
 	const names = Math.max(130, ...lanes.map(({ name }) => widthOf(name) + 12));
@@ -49,7 +50,7 @@ export function times(cluster, width, isSmall, most = MAX_LANES) {
 	}));
 }
 
-/** Returns the zones or processes that had the last events, whose subjects are given. If there is room, others follow. */
+/** Returns the zones or processes that come first among the subjects of events. If there is room, others follow. */
 function busiest(lanes, key, subjects, most) {
 	const rank = (lane) => (subjects.includes(lane[key]) ? subjects.indexOf(lane[key]) : subjects.length);
 	const chosen = [...lanes].sort((a, b) => rank(a) - rank(b)).slice(0, most);
