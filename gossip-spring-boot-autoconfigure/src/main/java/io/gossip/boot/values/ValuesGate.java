@@ -18,6 +18,7 @@ import io.gossip.spi.ValueLoading;
 import io.gossip.spi.ValueLoading.UnreadTable;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
@@ -173,17 +174,24 @@ public final class ValuesGate implements SmartLifecycle, ApplicationListener<Spr
 
 	/**
 	 * Returns whether the application listens for changes, which is a use of flags unless
-	 * the listener takes every event. A lazy listener bean is known only by its type.
+	 * the listener takes every event.
 	 */
 	private boolean hasListener() {
-		Stream<ApplicationListener<?>> registered = (this.context instanceof AbstractApplicationContext listening)
-				? listening.getApplicationListeners().stream() : Stream.empty();
-		return registered.map(GenericApplicationListenerAdapter::new)
-			.anyMatch((listener) -> isForChanges(listener::supportsEventType))
-				|| Stream.of(this.context.getBeanNamesForType(ApplicationListener.class, true, false))
-					.map((name) -> ResolvableType.forClass(this.context.getType(name, false)))
-					.map((type) -> type.as(ApplicationListener.class).getGeneric())
-					.anyMatch((event) -> isForChanges(event::isAssignableFrom));
+		if (!(this.context instanceof AbstractApplicationContext listening)) {
+			return false;
+		}
+		ConfigurableListableBeanFactory beans = listening.getBeanFactory();
+		// A lazy bean is known only by its class, and a lambda only by its definition.
+		Stream<ResolvableType> declared = Stream.of(beans.getBeanNamesForType(ApplicationListener.class, true, false))
+			.filter(beans::containsBeanDefinition)
+			.flatMap((name) -> Stream.of(ResolvableType.forClass(beans.getType(name, false)),
+					beans.getMergedBeanDefinition(name).getResolvableType()));
+		return declared
+			.anyMatch((type) -> isForChanges(type.as(ApplicationListener.class).getGeneric()::isAssignableFrom))
+				|| listening.getApplicationListeners()
+					.stream()
+					.map(GenericApplicationListenerAdapter::new)
+					.anyMatch((listener) -> isForChanges(listener::supportsEventType));
 	}
 
 	private static boolean isForChanges(Predicate<ResolvableType> accepts) {

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.CommandLineRunner;
@@ -50,6 +49,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
@@ -160,12 +160,13 @@ class SlowTableTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
-	void aListenerForChangesCountsAsAUseOfFlags(boolean isAnnotated, boolean isLazy) {
-		Class<?> application = isAnnotated ? Listening.class : ImplementingAListener.class;
-		assertThatException()
-			.isThrownBy(() -> start(application, null, DEPLOYED, "--spring.main.lazy-initialization=" + isLazy))
-			.withRootCauseInstanceOf(MissingRequirementException.class);
+	@ValueSource(classes = { Listening.class, ImplementingAListener.class, ListeningWithALambda.class })
+	void aListenerForChangesCountsAsAUseOfFlags(Class<?> application) {
+		for (boolean isLazy : List.of(false, true)) {
+			assertThatException()
+				.isThrownBy(() -> start(application, null, DEPLOYED, "--spring.main.lazy-initialization=" + isLazy))
+				.withRootCauseInstanceOf(MissingRequirementException.class);
+		}
 	}
 
 	@Test
@@ -419,6 +420,16 @@ class SlowTableTests {
 
 		@Override
 		public void onApplicationEvent(PayloadApplicationEvent<ClusterValueChanged> event) {
+		}
+
+	}
+
+	static class ListeningWithALambda {
+
+		@Bean
+		ApplicationListener<PayloadApplicationEvent<ClusterValueChanged>> changes() {
+			return (_) -> {
+			};
 		}
 
 	}
