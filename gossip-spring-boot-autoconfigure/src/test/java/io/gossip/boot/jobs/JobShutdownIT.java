@@ -26,6 +26,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
@@ -97,6 +98,14 @@ class JobShutdownIT {
 			closed.get(1, TimeUnit.MINUTES);
 		}
 		assertThat(clients).noneMatch(Client::isRunning);
+	}
+
+	@Test
+	void aRestartStartsNoBeanThatOnlyTheApplicationStarts() {
+		try (ConfigurableApplicationContext context = start(Declared.class, "0", Manual.class)) {
+			context.restart();
+			assertThat(context.getBean(Manual.class).isRunning()).isFalse();
+		}
 	}
 
 	@ParameterizedTest
@@ -221,11 +230,9 @@ class JobShutdownIT {
 
 	}
 
-	static class Client implements SmartLifecycle {
+	static class Client extends Manual implements SmartLifecycle {
 
 		private final int phase;
-
-		private volatile boolean isRunning;
 
 		Client(int phase) {
 			this.phase = phase;
@@ -235,6 +242,12 @@ class JobShutdownIT {
 		public int getPhase() {
 			return this.phase;
 		}
+
+	}
+
+	static class Manual implements Lifecycle {
+
+		private volatile boolean isRunning;
 
 		@Override
 		public void start() {
