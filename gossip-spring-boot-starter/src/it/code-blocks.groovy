@@ -1,5 +1,6 @@
 // Completes a project with the code blocks of its documents, word for word. A comment "docs: words" is replaced by the
-// block that contains these words. A whole class that no comment asks for becomes a file. An unused block fails the build.
+// block that contains these words, or all groups of them that " & " separates.
+// A whole class that no comment asks for becomes a file. An unused block fails the build.
 def readme = new File(root, "README.md")
 def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
@@ -25,7 +26,7 @@ def blocks = documents.collectMany { document ->
 def used = [] as Set
 
 def block = { language, words ->
-	def found = blocks.findAll { it.language == language && it.text.contains(words) }
+	def found = blocks.findAll { it.language == language && words.split(" & ").every(it.text.&contains) }
 	assert found.size() == 1 : "${found.size()} ${language} blocks of the documents contain '${words}'"
 	used.addAll(found)
 	return found[0].text

@@ -1,5 +1,5 @@
 package tasks;
 
-// docs: import java.time.Clock;
+// docs: import java.time.Clock; & ClusterScheduled;
 
 // docs: public class Tasks

@@ -53,8 +53,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * These invariants hold after each call of a method:
  * <ul>
- * <li>The line is served in order. A call in it has published nothing, and is a blocked
- * thread, so the line holds one message for each thread.
+ * <li>The line is served in order. A call in it has published nothing, and an interrupted
+ * thread may not enter again, so the line holds about one message for each thread.
  * <li>While the line is not empty, there is no credit, and a poll is planned.
  * <li>Time is counted in polls, so that a stall of this node blames no subscriber.
  * </ul>
