@@ -129,23 +129,22 @@ class PageModelIT {
 	 * processes have one address, so the view has only the last.
 	 */
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-					Failed a 1, Joined b 0.5                         | 13 of 14; pod-a failed
-					Joined b 1, Failed a 0.5, Updated b 0.1          | 13 of 14; pod-a failed
-					Failed a 1, Joined a 0.5                         | 13; All 13 members are healthy
-					Failed a 1, Joined a 0.5, Joined b 0.1           | 13; All 13 members are healthy
-					Failed a 3, Joined b 2.5                         | 13 of 13; All 13 members are healthy; pod-a failed 3 min ago
-					Failed a 3, Joined b 2.5, Failed b 1, Joined c 0 | 13 of 14; pod-b failed; pod-a failed 3 min ago
-					Failed a 5, Joined b 4, Failed b 3, Joined c 0   | 13 of 13; All 13 members are healthy; 2 members failed earlier
-					Failed a 11, Joined b 0                          | 13; All 13 members are healthy
-					""")
+	@CsvSource(delimiter = '|', textBlock = """
+			Failed a 1, Joined b 0.5 | 13 of 14; pod-a failed
+			Joined b 1, Failed a 0.5, Updated b 0.1 | 13 of 14; pod-a failed
+			Failed a 1, Joined a 0.5 | 13; healthy
+			Failed a 1, Joined a 0.5, Joined b 0.1 | 13; healthy
+			Failed a 3, Joined b 2.5 | 13 of 13; healthy; pod-a failed 3 min ago
+			Failed a 3, Joined b 2.5, Failed b 1, Joined c 0 | 13 of 14; pod-b failed; pod-a failed 3 min ago
+			Failed a 5, Joined b 4, Failed b 3, Joined c 0 | 13 of 13; healthy; 2 members failed earlier
+			Failed a 11, Joined b 0 | 13; healthy
+			""")
 	void onlyItsAgeOrTheReturnOfTheSameMemberEndsAFailure(String steps, String expected) {
 		assertThat(evaluate(AT_ONE_ADDRESS.formatted(steps) + """
 				const cluster = read(answer);
 				const [{ value, of }] = figures(cluster);
 				return [of ? `${value} ${of}` : value, ...cluster.facts.map(({ title }) => title)].join('; ');
-				""")).isEqualTo(expected);
+				""")).isEqualTo(expected.replace("healthy", "All 13 members are healthy"));
 	}
 
 	@ParameterizedTest

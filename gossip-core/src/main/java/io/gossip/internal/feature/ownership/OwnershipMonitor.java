@@ -192,7 +192,8 @@ final class OwnershipMonitor {
 				.filter((key) -> assignment.isAssigned(key) && !key.isJob() && hasLasted(List.of(key, rival.member()))),
 					(keys) -> "The handover of " + keys + " to this instance hangs, because a job or listener of "
 							+ name + " has been at work for more than 30 s since the move. It goes on when that work"
-							+ " returns. See the log and a thread dump there for what it waits for, such as a database.");
+							+ " returns. See the log and a thread dump there for what it waits for,"
+							+ " such as a database.");
 		});
 		addStuck("jobs",
 				this.context.permits()
@@ -202,7 +203,8 @@ final class OwnershipMonitor {
 							&& hasLasted(item.key))
 					.map((item) -> item.key),
 				(keys) -> "The handover of " + keys + " hangs, because a job is still running here more than 30 s"
-						+ " after the move. It goes on when that job returns. Take a thread dump to see what it waits for.");
+						+ " after the move. It goes on when that job returns. Take a thread dump to see what it"
+						+ " waits for.");
 	}
 
 	/** Adds one warning for all keys that have a problem, if there are any. */
