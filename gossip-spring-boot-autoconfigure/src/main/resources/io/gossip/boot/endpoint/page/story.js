@@ -106,7 +106,7 @@ function line(cluster, group, member) {
 	const names = [...new Set(group.map((entry) => entry.subject))].sort();
 	const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
 	if (kind === 'found' && !member) {
-		return { symbol, at, who: 'This node', what: `${arrival(cluster, group.at(-1).at)}found ${count(names.length, 'member')}`,
+		return { symbol, at, who: 'This node', what: `${arrival(cluster, at, group.at(-1).at)}found ${count(names.length, 'member')}`,
 			why: list(names) + where(members) };
 	}
 	if (names.length === 1) {
@@ -120,10 +120,10 @@ function line(cluster, group, member) {
 }
 
 /** Returns how this node came to find members that were there before it, unless it had already found others since. */
-function arrival({ self, events }, at) {
+function arrival({ self, events }, at, firstAt) {
 	const rejoined = Date.parse(self?.metadata['gossip.rejoined']);
 	const from = at >= rejoined ? rejoined : 0;
-	const isEarlier = ({ change, time }) => change === 'found' && Date.parse(time) >= from && Date.parse(time) < at;
+	const isEarlier = ({ change, time }) => change === 'found' && Date.parse(time) >= from && Date.parse(time) < firstAt;
 	if (at - startOf(self) > RESTART_MILLIS || events.some(isEarlier)) {
 		return '';
 	}
