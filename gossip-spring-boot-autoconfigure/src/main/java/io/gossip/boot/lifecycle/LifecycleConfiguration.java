@@ -57,6 +57,7 @@ public final class LifecycleConfiguration {
 
 	@Bean
 	@Lazy(false)
+	@ConditionalOnMissingBean(name = "gossipLoneReplicaWarning")
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	InitializingBean gossipLoneReplicaWarning(GossipNode node, Environment environment) {
 		return () -> {
