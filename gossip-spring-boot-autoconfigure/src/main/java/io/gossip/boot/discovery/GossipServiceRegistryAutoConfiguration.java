@@ -41,7 +41,7 @@ public final class GossipServiceRegistryAutoConfiguration {
 
 	@Bean
 	@Fallback
-	@DependsOn("gossipBuiltInFeatures")
+	@DependsOn("gossipInitialRegistration")
 	@ConditionalOnMissingBean
 	GossipServiceRegistry gossipServiceRegistry(GossipNode node) {
 		return new GossipServiceRegistry(node);
