@@ -47,6 +47,13 @@
 			<artifactId>h2</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.gossip</groupId>
+			<artifactId>gossip-core</artifactId>
+			<version>@project.version@</version>
+			<classifier>simulator</classifier>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
