@@ -20,17 +20,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -81,8 +86,40 @@ class JobShutdownIT {
 	@ParameterizedTest
 	@ValueSource(classes = { Declared.class, Guarded.class, Leading.class })
 	void noBeanIsStoppedUnderRunningWork(Class<? extends Job> type, CapturedOutput output) throws Exception {
-		ConfigurableApplicationContext context = start(type, "10m", Clients.class);
-		Job job = context.getBean(type);
+		assertThatClosingWaitsWithAllClientsRunning(start(type, "10m", Clients.class), output);
+	}
+
+	@Test
+	void noBeanIsStoppedUnderRunningWorkAfterALifecycleBeanWasRemoved(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext context = start(Declared.class, "10m", Clients.class, Flow.class);
+		remove(Flow.class, context);
+		assertThatClosingWaitsWithAllClientsRunning(context, output);
+	}
+
+	/** The context of a management server is such a child, and so is that of a client. */
+	@Test
+	void theClosingOfAChildContextChangesNothingInItsParent(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext context = start(Declared.class, "10m", Clients.class, Flow.class);
+		try (GenericApplicationContext child = new GenericApplicationContext(context)) {
+			child.refresh();
+		}
+		remove(Flow.class, context);
+		assertThatClosingWaitsWithAllClientsRunning(context, output);
+	}
+
+	@Test
+	void noBeanIsStoppedUnderRunningWorkIfAListenerThrowsAtTheClosing(CapturedOutput output) throws Exception {
+		assertThatClosingWaitsWithAllClientsRunning(start(Declared.class, "10m", Clients.class, ThrowingListener.class),
+				output);
+	}
+
+	private static void remove(Class<?> type, ConfigurableApplicationContext context) {
+		((BeanDefinitionRegistry) context).removeBeanDefinition(context.getBeanNamesForType(type)[0]);
+	}
+
+	private static void assertThatClosingWaitsWithAllClientsRunning(ConfigurableApplicationContext context,
+			CapturedOutput output) throws Exception {
+		Job job = context.getBean(Job.class);
 		Collection<Client> clients = context.getBeansOfType(Client.class).values();
 		job.started.get(1, TimeUnit.MINUTES);
 		FutureTask<Void> closed = new FutureTask<>(context::close, null);
@@ -100,11 +137,12 @@ class JobShutdownIT {
 		assertThat(clients).noneMatch(Client::isRunning);
 	}
 
-	@Test
-	void aRestartStartsNoBeanThatOnlyTheApplicationStarts() {
-		try (ConfigurableApplicationContext context = start(Declared.class, "0", Manual.class)) {
+	@ParameterizedTest
+	@ValueSource(classes = { Manual.class, ManualWithPhase.class, Consumers.class })
+	void aRestartStartsNoBeanThatOnlyTheApplicationStarts(Class<?> source) {
+		try (ConfigurableApplicationContext context = start(Declared.class, "0", source)) {
 			context.restart();
-			assertThat(context.getBean(Manual.class).isRunning()).isFalse();
+			assertThat(context.getBeansOfType(Manual.class).values()).isNotEmpty().noneMatch(Manual::isRunning);
 		}
 	}
 
@@ -241,6 +279,54 @@ class JobShutdownIT {
 		@Override
 		public int getPhase() {
 			return this.phase;
+		}
+
+	}
+
+	/** A bean that comes and goes at run time, like a flow of Spring Integration. */
+	static class Flow extends Manual implements SmartLifecycle {
+
+	}
+
+	static class ManualWithPhase extends Manual implements Phased {
+
+		@Override
+		public int getPhase() {
+			return 0;
+		}
+
+	}
+
+	static class Consumers {
+
+		@Bean
+		Manual connection() {
+			return new Manual();
+		}
+
+		@Bean
+		@DependsOn("connection")
+		Consumer consumer() {
+			return new Consumer();
+		}
+
+	}
+
+	/** A consumer that only a leader starts. */
+	static class Consumer extends Manual implements SmartLifecycle {
+
+		@Override
+		public boolean isAutoStartup() {
+			return false;
+		}
+
+	}
+
+	static class ThrowingListener implements ApplicationListener<ContextClosedEvent> {
+
+		@Override
+		public void onApplicationEvent(ContextClosedEvent event) {
+			throw new IllegalStateException("planted");
 		}
 
 	}
