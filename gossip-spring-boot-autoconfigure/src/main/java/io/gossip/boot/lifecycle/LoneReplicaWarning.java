@@ -21,10 +21,11 @@ final class LoneReplicaWarning {
 
 	private static final Duration DELAY = Duration.ofSeconds(20);
 
-	private static final String TEXT = "This instance runs in a container or on a cloud platform, but cannot find other"
-			+ " replicas, because it has no seeds beyond localhost. Every replica runs all jobs and misses the others'"
-			+ " cache evictions. Set gossip.seeds to a DNS name or hosts that lead to the replicas, and give them all"
-			+ " the same gossip.security.key. Do so even for one replica, because two overlap in a rolling update.";
+	private static final String TEXT = "This instance is deployed, but cannot find other replicas, because it has no"
+			+ " seeds beyond localhost. Every replica runs all jobs and misses the others' cache evictions. Set"
+			+ " gossip.seeds to a DNS name or hosts that lead to the replicas, and give them all the same"
+			+ " gossip.security.key. Do so even for one replica if two overlap in a rolling update. If the whole"
+			+ " cluster runs on this machine and shares its localhost, set spring.main.cloud-platform=none instead.";
 
 	private final GossipNode node;
 

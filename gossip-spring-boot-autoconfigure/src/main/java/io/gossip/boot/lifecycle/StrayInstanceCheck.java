@@ -55,8 +55,9 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 									: "")
 							+ ". The only seed names itself. If this really is the only instance, even during an"
 							+ " update, set gossip.enabled=false. A one-off task, such as a migration, also needs"
-							+ " gossip.ownership.enabled=false, or it runs the jobs of production. If this instance is"
-							+ " not deployed, set spring.main.cloud-platform=none.");
+							+ " gossip.ownership.enabled=false, or it runs the jobs of production. If the whole"
+							+ " cluster runs on this machine and shares its localhost, or if this instance is not"
+							+ " deployed, set spring.main.cloud-platform=none.");
 		}
 	}
 

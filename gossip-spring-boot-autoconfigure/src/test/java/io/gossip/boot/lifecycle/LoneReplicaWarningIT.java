@@ -70,6 +70,15 @@ class LoneReplicaWarningIT {
 			.run((context) -> assertThat(isWatched(context)).isTrue());
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "0, true", "1, false" })
+	void aServiceOfSystemdIsWatchedButNotAProcessThatInheritsItsVariable(long offset, boolean isWatched) {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+			.withPropertyValues(TestNode.properties())
+			.withPropertyValues("SYSTEMD_EXEC_PID=" + (ProcessHandle.current().pid() + offset))
+			.run((context) -> assertThat(isWatched(context)).isEqualTo(isWatched));
+	}
+
 	@Test
 	void anIsolatedTestIsExempt(@Autowired ApplicationContext context) {
 		assertThat(TestNode.node(context).lacksRemoteSeeds()).isTrue();
