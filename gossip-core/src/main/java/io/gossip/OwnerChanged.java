@@ -42,7 +42,8 @@ public final class OwnerChanged {
 
 	/**
 	 * Returns the new owner, or null if no instance can own the key, or while this node
-	 * is not a member, lacks its quorum or waits for the previous owner to stop.
+	 * is not a member, lacks its quorum or waits for the previous owner to stop. It is
+	 * also null if the watch has been closed while the key stays with this node.
 	 */
 	@JsonProperty
 	public @Nullable Member owner() {

@@ -6,7 +6,9 @@ public interface Subscription extends AutoCloseable {
 
 	/**
 	 * Ends the registration. A call to the listener that is already in progress may still
-	 * finish. Closing a subscription again has no effect.
+	 * finish, and a {@linkplain Ownership#watch(String, java.util.function.Consumer)
+	 * watch} still reports the loss of a key that it has gained. Closing a subscription
+	 * again has no effect.
 	 */
 	@Override
 	void close();
