@@ -142,7 +142,9 @@ public final class SavedRuns {
 	}
 
 	/**
-	 * Saves a record of a job's schedule, or removes that of a frequent job.
+	 * Saves a record of a job's schedule, or removes that of a frequent job. The store
+	 * keeps whatever is written last, so if this node knows a later record, such as the
+	 * failure of a run that has timed out, that one is saved instead.
 	 * @return completes when the attempt is over
 	 */
 	public CompletableFuture<Void> save(JobRecord record) {
@@ -151,9 +153,11 @@ public final class SavedRuns {
 			return CompletableFuture.completedFuture(null);
 		}
 		Slot slot = slotOf(job);
-		if (!record.equals(slot.written)) {
-			slot.written = record;
-			String text = job.isRare() ? encode(record) : null;
+		JobRecord known = this.host.recordOf(record.id());
+		JobRecord latest = (known != null && JobRecord.ORDER.compare(known, record) > 0) ? known : record;
+		if (!latest.equals(slot.written)) {
+			slot.written = latest;
+			String text = job.isRare() ? encode(latest) : null;
 			if (!Objects.equals(text, this.store.savedRun(slot.id))) {
 				slot.saving = this.store.saveJobRun(slot.id, text);
 			}

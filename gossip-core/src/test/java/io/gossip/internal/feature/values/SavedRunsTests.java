@@ -150,6 +150,27 @@ class SavedRunsTests {
 		assertThat(this.runs).hasSize(2);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 5, 60 })
+	void aRunThatHangsBeyondItsTimeoutIsNotRepeatedAfterARestartOfTheOnlyInstance(int secondsUntilTheStop) {
+		this.application = (instance) -> ((NodeJobs) instance.cluster().jobs()).withTimeout(Duration.ofSeconds(20))
+			.declare("job", Duration.ZERO, Timetable.ofRate(Duration.ofDays(1)), (time) -> {
+				this.runs.add(time);
+				return new CompletableFuture<>();
+			});
+		this.node = this.database.node("orders", null);
+		this.application.accept(this.node);
+		this.node.start();
+		this.database.hosts.until("the job runs", () -> !this.runs.isEmpty());
+		this.database.run(Duration.ofSeconds(secondsUntilTheStop));
+		this.node.drain(Duration.ofSeconds(30));
+		this.database.stop(this.node);
+		start();
+		assertThat(this.runs).hasSize(1);
+		assertThat(this.node.diagnostics().job("job").orElseThrow().lastRun().outcome())
+			.isEqualTo(JobStatus.Outcome.FAILED);
+	}
+
 	@Test
 	void aRecordFromARestoredBackupIsNamedInsteadOfMadeUp() {
 		start();
