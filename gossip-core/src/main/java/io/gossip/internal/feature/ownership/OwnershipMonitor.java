@@ -272,7 +272,8 @@ final class OwnershipMonitor {
 			}
 			else if (placement.isRunning(last)) {
 				cause = "its run for " + last.givenTime() + " is still going on at " + last.runner()
-						+ ". If that is not normal, take a thread dump there, and restart that instance.";
+						+ ". If that is not normal, see the log and a thread dump there for what it waits for,"
+						+ " such as a database.";
 			}
 			else if (assignment.isGranted(key)) {
 				cause = "its schedule does not yield a time. Check the function that computes it.";

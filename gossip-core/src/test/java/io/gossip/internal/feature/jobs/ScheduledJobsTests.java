@@ -343,7 +343,10 @@ class ScheduledJobsTests {
 		this.fleet.start(2).runUntil(minute(11.4));
 		assertThat(this.fleet.warnings()).isEmpty();
 		this.fleet.runUntil(minute(12));
-		assertThat(this.fleet.warnings()).singleElement().asString().contains("job 'job'", "still going on");
+		assertThat(this.fleet.warnings()).singleElement()
+			.asString()
+			.contains("job 'job'", "still going on", "waits for")
+			.doesNotContain("restart");
 		assertThat(this.fleet.instances).allMatch((node) -> statusAt(node).overdue().equals(MINUTE));
 	}
 
