@@ -16,6 +16,11 @@ public interface MonitoredNode {
 	/** Returns whether this node had other members, and all have gone silent. */
 	boolean isCutOff();
 
+	/**
+	 * Returns whether no seed has had an address yet, and no member has found this node.
+	 */
+	boolean awaitsSeedAddress();
+
 	/** Returns whether this node refuses the certificate of a member. */
 	boolean isCertificateRevoked(Member member);
 

@@ -212,7 +212,7 @@ class StartAndStopTests {
 				() -> List.of(seed.get()));
 		try (CapturedLog log = new CapturedLog()) {
 			assertThat(this.hosts.timeOf(() -> node.awaitJoined(Duration.ofMinutes(5)))).hasSeconds(timeoutSeconds);
-			assertThat(ownsAnyKey(node)).isTrue();
+			assertThat(ownsAnyKey(node)).isEqualTo(hasAddress);
 			node.cluster().values().put("flag", "on");
 			this.hosts.run(Duration.ofMinutes(5));
 			assertThat(log.linesWith("cluster of one")).singleElement().asString().contains("WARN", firstSeed);

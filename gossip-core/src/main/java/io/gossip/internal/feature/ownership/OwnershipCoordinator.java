@@ -404,7 +404,7 @@ public final class OwnershipCoordinator implements WorkPermits.Coordinator, JobH
 			case SETTLING ->
 				this.scheduler.nanoTime() - this.eligibility.settledNanos() < 0 && this.peers.areUpToDate();
 			case UNUSED, NO_QUORUM, CONFIRMING -> false;
-			case DECLINED, NO_SNAPSHOT, UNAVAILABLE, DRAINING -> true;
+			case DECLINED, NO_SNAPSHOT, NO_SEED_ADDRESS, UNAVAILABLE, DRAINING -> true;
 		}, timeout);
 	}
 

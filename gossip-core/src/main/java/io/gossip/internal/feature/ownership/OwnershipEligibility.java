@@ -160,12 +160,12 @@ final class OwnershipEligibility {
 			onNoQuorum(nowNanos);
 			return;
 		}
-		if (this.node.lacksSnapshot()) {
+		if (this.node.lacksSnapshot() || this.node.awaitsSeedAddress()) {
 			settleUntil(nowNanos + this.takeoverNanos);
-			this.state = State.NO_SNAPSHOT;
+			this.state = this.node.lacksSnapshot() ? State.NO_SNAPSHOT : State.NO_SEED_ADDRESS;
 			return;
 		}
-		if (this.state == State.NO_QUORUM || this.state == State.NO_SNAPSHOT) {
+		if (this.state == State.NO_QUORUM || this.state == State.NO_SNAPSHOT || this.state == State.NO_SEED_ADDRESS) {
 			ask(State.SETTLING);
 		}
 		if (this.state == State.SETTLING && !isEstablished(nowNanos)) {
@@ -261,6 +261,8 @@ final class OwnershipEligibility {
 		NO_QUORUM("fewer instances of its service answer than gossip.ownership.quorum requires"),
 
 		NO_SNAPSHOT("it has not received the members and values of the cluster"),
+
+		NO_SEED_ADDRESS("none of its seeds has had an address yet"),
 
 		SETTLING("it is waiting to hear from all instances that may own keys"),
 

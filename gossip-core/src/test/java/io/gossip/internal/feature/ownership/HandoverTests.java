@@ -446,6 +446,11 @@ class HandoverTests {
 		}
 
 		@Override
+		public boolean awaitsSeedAddress() {
+			return false;
+		}
+
+		@Override
 		public boolean lacksSnapshot() {
 			return false;
 		}
