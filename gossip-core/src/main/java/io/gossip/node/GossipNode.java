@@ -419,7 +419,8 @@ public final class GossipNode implements AutoCloseable {
 
 		/**
 		 * Sets the factory of the background threads, which call listeners and do
-		 * blocking work, for example to use virtual threads.
+		 * blocking work, for example to use virtual threads. Any thread may cause one to
+		 * be created, so they should not inherit thread-locals.
 		 */
 		public Builder threadFactory(ThreadFactory factory) {
 			this.threadFactory = Objects.requireNonNull(factory, "factory");
