@@ -1,14 +1,23 @@
 package io.gossip.boot.event;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValueChanged;
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
+import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +98,33 @@ class GossipEventPublisherIT {
 				assertThat(thread.isVirtual()).isEqualTo(isVirtual);
 			});
 			TestNode.awaitAlive(two, 2);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aThreadOfTheNodeInheritsNoThreadLocalOfTheJobThatCausesIt(boolean isVirtual) throws Exception {
+		ThreadLocal<String> tenant = new InheritableThreadLocal<>();
+		CompletableFuture<String> seen = new CompletableFuture<>();
+		try (ConfigurableApplicationContext context = TestNode.run(Empty.class,
+				"--spring.threads.virtual.enabled=" + isVirtual)) {
+			ClusterJobs jobs = context.getBean(GossipCluster.class).jobs();
+			NodeServices services = context.getBean(GossipNode.class).services();
+			jobs.scheduleAtFixedRate("job", Duration.ofDays(1), (_) -> {
+				tenant.set("acme");
+				// Tasks that wait for each other exceed the idle threads.
+				Set<String> tenants = ConcurrentHashMap.newKeySet();
+				Phaser all = new Phaser(33);
+				for (int i = 0; i < 32; i++) {
+					services.newTaskQueue().execute(() -> {
+						tenants.add(String.valueOf(tenant.get()));
+						all.arriveAndAwaitAdvance();
+					});
+				}
+				all.arriveAndAwaitAdvance();
+				seen.complete(String.join(",", tenants));
+			});
+			assertThat(Eventually.result(seen)).isEqualTo("null");
 		}
 	}
 
