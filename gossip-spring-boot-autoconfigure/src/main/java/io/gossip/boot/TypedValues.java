@@ -27,6 +27,11 @@ public interface TypedValues {
 	 * keys of a map are taken exactly as they are written, without brackets.
 	 *
 	 * <p>
+	 * The application's {@code @ConfigurationPropertiesBinding} converters come first,
+	 * and Spring's own conversion follows if one fails. A cluster value cannot set a
+	 * converted type that has a field for a class, resource, file or URL.
+	 *
+	 * <p>
 	 * Settings are valid if they can be converted, the record's constructor accepts them,
 	 * and they meet its Bean Validation constraints. A key with an invalid value keeps
 	 * its last valid one, or else its default, and is reported in the log and in health.

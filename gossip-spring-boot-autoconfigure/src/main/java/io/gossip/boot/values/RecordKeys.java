@@ -32,12 +32,18 @@ final class RecordKeys {
 	/** The types of the absent objects that are being listed. */
 	private final List<Class<?>> absent = new ArrayList<>();
 
-	private RecordKeys() {
+	private final RecordBinder.Bound<?> bound;
+
+	private final Converters converters;
+
+	private RecordKeys(RecordBinder.Bound<?> bound, Converters converters) {
+		this.bound = bound;
+		this.converters = converters;
 	}
 
-	static SortedMap<String, @Nullable String> of(String prefix, Object settings) {
-		RecordKeys keys = new RecordKeys();
-		keys.add(prefix, settings.getClass(), settings, 0);
+	static SortedMap<String, @Nullable String> of(String prefix, RecordBinder.Bound<?> bound, Converters converters) {
+		RecordKeys keys = new RecordKeys(bound, converters);
+		keys.add(prefix, bound.settings().getClass(), bound.settings(), 0);
 		return keys.texts;
 	}
 
@@ -52,7 +58,10 @@ final class RecordKeys {
 			return;
 		}
 		Class<?> type = (value != null) ? value.getClass() : declared;
-		if (value instanceof Optional<?> optional) {
+		if (this.bound.texts().containsKey(value)) {
+			this.texts.put(key, this.bound.texts().get(value));
+		}
+		else if (value instanceof Optional<?> optional) {
 			add(key, Object.class, optional.orElse(null), depth);
 		}
 		else if (value instanceof Map<?, ?> map && !map.isEmpty()) {
@@ -63,6 +72,12 @@ final class RecordKeys {
 		}
 		else if (isPlain(type) || type.isArray() || value instanceof Map) {
 			this.texts.put(key, (value == null || value instanceof Map) ? null : Formats.settingValue(value));
+		}
+		else if (depth > 0 && !this.bound.results().contains(value)
+				&& (this.converters.creates(declared) || this.converters.creates(type))) {
+			// The value is absent, or the record's constructor has made it without a
+			// text.
+			this.texts.put(key, null);
 		}
 		else if (value != null) {
 			addFields(key, type, value, depth);
@@ -78,17 +93,28 @@ final class RecordKeys {
 	 * Spring takes the whole rest of a key as that of a map only if its values are enums
 	 * or of the package {@code java.lang}.
 	 */
-	private static String elementOf(Object name, @Nullable Object entry) {
-		String text = Formats.settingValue(name);
+	private String elementOf(Object name, @Nullable Object entry) {
+		String text = textOf(name);
 		boolean isSingle = entry == null || entry instanceof Enum
 				|| entry.getClass().getName().startsWith("java.lang.");
 		return (text.contains(".") && !isSingle) ? "[" + text + "]" : "." + text;
 	}
 
+	private String textOf(Object value) {
+		String text = this.bound.texts().get(value);
+		return (text != null) ? text : Formats.settingValue(value);
+	}
+
+	/** Returns whether an element can be written in a comma-separated list. */
+	private boolean fitsInLine(Object element) {
+		String text = this.bound.texts().get(element);
+		return (text != null) ? !text.contains(",") : isPlain(element.getClass()) && !(element instanceof Map);
+	}
+
 	private void addAll(String key, @Nullable Object[] elements, int depth) {
 		List<Object> present = Arrays.stream(elements).filter(Objects::nonNull).toList();
-		if (present.stream().allMatch((each) -> isPlain(each.getClass()) && !(each instanceof Map))) {
-			this.texts.put(key, Formats.settingValue(present.stream().map(Formats::settingValue).toList()));
+		if (present.stream().allMatch(this::fitsInLine)) {
+			this.texts.put(key, Formats.settingValue(present.stream().map(this::textOf).toList()));
 			return;
 		}
 		for (int i = 0; i < elements.length; i++) {

@@ -1,0 +1,80 @@
+package io.gossip.boot.values;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.format.support.FormattingConversionService;
+import org.springframework.util.ClassUtils;
+
+/** The conversions that the application's {@code @ConfigurationProperties} get. */
+final class Converters {
+
+	private static final ScopedValue<Map<Object, String>> TEXTS = ScopedValue.newInstance();
+
+	private final FormattingConversionService beans = new Recording();
+
+	private final List<ConversionService> services = new ArrayList<>();
+
+	Converters(ConfigurableListableBeanFactory factory) {
+		// In Spring Boot, a bean named "conversionService" replaces the converter beans.
+		String name = ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME;
+		if (!factory.containsBean(name) || !factory.isTypeMatch(name, ConversionService.class)) {
+			DefaultConversionService.addCollectionConverters(this.beans);
+			if (!ApplicationConversionService.addBeans(this.beans, factory, ConfigurationPropertiesBinding.VALUE)
+				.isEmpty()) {
+				this.services.add(this.beans);
+			}
+		}
+		ConversionService general = factory.getConversionService();
+		if (general != null) {
+			this.services.add(general);
+		}
+		this.services.add(ApplicationConversionService.getSharedInstance());
+	}
+
+	/** Returns the services in the order in which a binder tries them. */
+	List<ConversionService> services() {
+		return this.services;
+	}
+
+	/** Returns whether a converter bean creates a type from a text. */
+	boolean creates(Class<?> type) {
+		return !type.isAssignableFrom(String.class) && this.beans.canConvert(String.class, type);
+	}
+
+	/**
+	 * Runs a binding, and collects the text from which a converter bean has created each
+	 * object, because most converters have no way back.
+	 */
+	static <T> T recording(Map<Object, String> texts, Supplier<T> binding) {
+		return ScopedValue.where(TEXTS, texts).call(binding::get);
+	}
+
+	private static final class Recording extends FormattingConversionService {
+
+		@Override
+		public @Nullable Object convert(@Nullable Object source, @Nullable TypeDescriptor sourceType,
+				TypeDescriptor targetType) {
+			Object result = super.convert(source, sourceType, targetType);
+			if (source != null && result != null && TEXTS.isBound()
+					&& (source instanceof String || ClassUtils.isPrimitiveWrapper(source.getClass()))
+					&& !RecordKeys.isPlain(result.getClass()) && !result.getClass().isArray()) {
+				TEXTS.get().put(result, source.toString());
+			}
+			return result;
+		}
+
+	}
+
+}
