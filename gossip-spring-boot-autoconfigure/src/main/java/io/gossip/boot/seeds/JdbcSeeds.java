@@ -62,6 +62,8 @@ final class JdbcSeeds implements SeedProvider {
 
 	private volatile @Nullable GossipNode node;
 
+	private volatile boolean hasRead;
+
 	/** This node as its row describes it, if it has one. */
 	private volatile @Nullable Member registered;
 
@@ -119,13 +121,15 @@ final class JdbcSeeds implements SeedProvider {
 
 	private void addRows(Set<String> seeds) throws SQLException {
 		// The address in an expired row may have gone to somebody else, so a member does
-		// not keep contacting it.
-		boolean isJoining = node().phase() != NodePhase.JOINED;
+		// not keep contacting it. After an outage, however, all rows have expired, and
+		// an instance that has started during it must ask them before it works alone.
+		boolean isJoining = !this.hasRead || node().phase() != NodePhase.JOINED;
 		for (SeedTable.Row row : this.table.read()) {
 			if (!row.address().equals(self().address()) && (isJoining || !row.isExpired())) {
 				seeds.add((row.isExpired() ? "optional:" : "") + row.address());
 			}
 		}
+		this.hasRead = true;
 	}
 
 	/** An outage is no warning, because a running cluster does not need the table. */

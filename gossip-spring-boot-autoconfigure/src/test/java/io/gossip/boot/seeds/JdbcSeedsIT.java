@@ -62,6 +62,20 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 	}
 
 	@Test
+	void anInstanceThatHasStartedDuringTheOutageAsksTheExpiredRowsToo() throws Exception {
+		ConfigurableApplicationContext running = start("--gossip.jdbc-seeds.enabled=false");
+		insert(TestNode.cluster(running).localMember().address().toString(), anHourAgo());
+		execute("ALTER TABLE gossip_seeds RENAME TO unreachable");
+		ConfigurableApplicationContext late = start("--gossip.jdbc-seeds.initialize-schema=false",
+				"--gossip.join.timeout=1s");
+		TestNode.awaitPhase(late, NodePhase.JOINED);
+
+		execute("ALTER TABLE unreachable RENAME TO gossip_seeds");
+
+		TestNode.awaitAlive(late, 2);
+	}
+
+	@Test
 	void anInstanceWaitsForARowThatIsStillBeingRefreshed() throws Exception {
 		insert(unusedAddress(), Integer.MAX_VALUE);
 		ConfigurableApplicationContext context = start();
