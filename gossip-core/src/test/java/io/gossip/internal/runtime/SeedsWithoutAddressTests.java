@@ -11,6 +11,7 @@ import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,19 @@ class SeedsWithoutAddressTests {
 			this.hosts.run(MINUTE);
 			assertThat(this.runs).hasSize(60);
 			assertThat(ownsKey(node)).isTrue();
+		}
+	}
+
+	@Test
+	void theLogSaysWhenTheJobsBeginAlthoughNoSeedHasAnswered() {
+		try (CapturedLog log = new CapturedLog()) {
+			start(this.hosts.host());
+			this.hosts.run(MINUTE);
+			assertThat(log.linesWith("jobs are waiting")).hasSize(1);
+			assertThat(log.linesWith("runs all singleton jobs")).isEmpty();
+			this.seeds = through(this.hosts.host());
+			this.hosts.run(MINUTE);
+			assertThat(log.linesWith("runs all singleton jobs")).singleElement().asString().contains("WARN");
 		}
 	}
 
