@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 
+import io.gossip.Internal;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
@@ -21,8 +21,11 @@ import org.springframework.core.ResolvableType;
  * exceptions, so that one failing listener does not hide an event from the others. The
  * multicaster caches which listeners accept which events, so it is kept until the
  * listeners change.
+ *
+ * @hidden
  */
-final class ContextListeners {
+@Internal
+public final class ContextListeners {
 
 	private final ApplicationContext context;
 
@@ -47,49 +50,34 @@ final class ContextListeners {
 	 */
 	void warnOfUnreachable(List<ResolvableType> payloads, boolean arePartial) {
 		if (this.context instanceof AbstractApplicationContext listening) {
-			List<ApplicationListener<?>> registered = new ArrayList<>();
-			try {
-				listening.getApplicationListeners().forEach(registered::add);
-			}
-			catch (ConcurrentModificationException ex) {
-				// Another thread is adding a listener. The beans are still found by name.
-			}
 			new UnreachableListeners(this.services, payloads, arePartial).check(listening.getBeanFactory(),
-					this.beanNames, registered);
+					this.beanNames, registeredIn(listening));
 		}
 	}
 
 	/** Passes an event to all listeners that accept its type. */
 	void publish(ApplicationEvent event) {
 		IsolatingMulticaster current = this.multicaster;
-		try {
-			List<ApplicationListener<?>> registered = new ArrayList<>();
-			if (this.context instanceof AbstractApplicationContext listening) {
-				listening.getApplicationListeners().forEach(registered::add);
-			}
-			if (current == null || !current.known.equals(registered)) {
-				current = new IsolatingMulticaster(registered);
-				this.multicaster = current;
-			}
-		}
-		catch (ConcurrentModificationException ex) {
-			// The context's set has no lock, and another thread is adding a listener. Its
-			// own multicaster knows all listeners, but stops at the first that fails.
-			publishWithoutIsolation(event);
-			return;
+		List<ApplicationListener<?>> registered = (this.context instanceof AbstractApplicationContext listening)
+				? registeredIn(listening) : List.of();
+		if (current == null || !current.known.equals(registered)) {
+			current = new IsolatingMulticaster(registered);
+			this.multicaster = current;
 		}
 		current.multicastEvent(event);
 	}
 
-	private void publishWithoutIsolation(ApplicationEvent event) {
-		try {
-			this.context
-				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
-						ApplicationEventMulticaster.class)
-				.multicastEvent(event);
-		}
-		catch (RuntimeException | Error ex) {
-			this.services.reportFailure(event, ex);
+	/** Returns a complete copy of the listeners that have been added to a context. */
+	public static List<ApplicationListener<?>> registeredIn(AbstractApplicationContext context) {
+		while (true) {
+			try {
+				List<ApplicationListener<?>> registered = new ArrayList<>();
+				context.getApplicationListeners().forEach(registered::add);
+				return registered;
+			}
+			catch (ConcurrentModificationException ex) {
+				// The context's set has no lock, and another thread has added a listener.
+			}
 		}
 	}
 
