@@ -24,10 +24,10 @@ import java.util.function.Consumer;
  * <p>
  * With Spring Boot, a read, {@link #put} or {@link #remove} starts the node if necessary,
  * and blocks until its first attempt to join is over. The {@code Async} methods do not
- * start it, so their stages fail until it has joined. With the store {@code jdbc}, a
- * deployed instance answers a read only once it has read the table, or a running instance
- * of its service has sent the values. The read waits until the join timeout is over, and
- * then throws an {@link IllegalStateException}.
+ * start it, so their stages fail until it has joined. With the store {@code jdbc}, an
+ * instance answers a read only once it has read the table, or a running instance of its
+ * service has sent the values. The read waits until the join timeout is over, and then
+ * throws an {@link IllegalStateException}.
  */
 public interface ClusterValues {
 

@@ -68,8 +68,8 @@ class JdbcValuesIT extends JdbcValuesContract {
 
 	@Test
 	void instancesThatHaveOnlyEachOtherKeepWarningThatTheyLackTheValues() {
-		String[] outage = { "--test.url=jdbc:h2:mem:down;IFEXISTS=TRUE", "--gossip.join.timeout=1s",
-				"--gossip.seeds=" };
+		String[] outage = { "--test.url=jdbc:h2:mem:down;IFEXISTS=TRUE", "--gossip.join.timeout=1s", "--gossip.seeds=",
+				"--gossip.values.start-with-defaults=true" };
 		ConfigurableApplicationContext first = start(outage);
 		outage[2] = TestNode.seed(first);
 		awaitWarning(start(outage), "cannot read the cluster values");

@@ -108,6 +108,22 @@ class KilledInstancesIT {
 	}
 
 	@Test
+	void aVirtualMachineDoesNotStartWithoutItWhilePostgresIsDown() throws IOException {
+		try (PostgresServer server = PostgresServer.start()) {
+			String[] machine = { "--test.url=" + server.url(), "--gossip.values.store=jdbc",
+					"--gossip.values.jdbc.initialize-schema=true", "--gossip.join.timeout=3s" };
+			switchOffAndKillAll(start(TemporaryHome.path(), machine));
+			server.kill();
+			ChildProcess refused = start(TemporaryHome.path(), machine);
+			assertThat(refused.awaitExit()).isNotZero();
+			assertThat(refused.output()).contains("cannot read the table gossip_values", "start-with-defaults=true")
+				.doesNotContain("Ready at port");
+			server.restart();
+			assertThat(start(TemporaryHome.path(), machine).awaitOutput(READY).group(2)).isEqualTo("false");
+		}
+	}
+
+	@Test
 	void anInstanceThatStopsWritesItIntoATableThatHasLostIt() throws Exception {
 		try (PostgresServer server = PostgresServer.start()) {
 			ChildProcess first = start(freshHome(), container(server));

@@ -3,7 +3,10 @@ package io.gossip.boot.values;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.AbstractCollection;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.ApplicationContextFactory;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -49,6 +53,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
@@ -60,8 +65,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** The database of an application with a saved kill switch is unreachable at first. */
 class SlowTableTests {
-
-	private static final String DEPLOYED = "--spring.main.cloud-platform=kubernetes";
 
 	private static final String DOWN = "jdbc:h2:mem:down;IFEXISTS=TRUE";
 
@@ -76,6 +79,8 @@ class SlowTableTests {
 	private Path stateDirectory;
 
 	private ClusterValues injected;
+
+	private ApplicationContextFactory contextFactory = ApplicationContextFactory.DEFAULT;
 
 	private Runnable onServerStart = () -> {
 		throw new AssertionError("started");
@@ -120,6 +125,7 @@ class SlowTableTests {
 		GossipNode node = node(seeds);
 		ConfigurableApplicationContext context = TestNode.application(application)
 			.web(WebApplicationType.NONE)
+			.contextFactory(this.contextFactory)
 			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
 			.initializers((starting) -> starting.getBeanFactory().registerSingleton("test", this))
 			.run(arguments);
@@ -144,7 +150,7 @@ class SlowTableTests {
 		wakeUpAfter(12);
 		Node absent = this.world.addNode();
 		Duration before = this.world.now();
-		Reading reading = start(Reading.class, () -> List.of(absent.address().toString()), DEPLOYED);
+		Reading reading = start(Reading.class, () -> List.of(absent.address().toString()));
 		assertThat(reading.seen).isEqualTo("off");
 		assertThat(Duration.between(Instant.parse("2026-01-01T00:00:00Z").plus(before), reading.time))
 			.isLessThan(Duration.ofSeconds(16));
@@ -152,8 +158,8 @@ class SlowTableTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Runner.class, Reading.class, PuttingADefault.class, FirstUsingInARunner.class })
-	void aDeployedColdStartWithoutTheTableFailsAndNamesTheCause(Class<?> application) {
-		assertThatException().isThrownBy(() -> start(application, null, DEPLOYED))
+	void aColdStartWithoutTheTableFailsAndNamesTheCause(Class<?> application) {
+		assertThatException().isThrownBy(() -> start(application, null))
 			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
 			.hasMessageContainingAll("gossip_values", "not found", "gossip.values.start-with-defaults=true")
 			.hasMessageNotContaining("memory");
@@ -164,7 +170,7 @@ class SlowTableTests {
 	void aListenerForChangesCountsAsAUseOfFlags(Class<?> application) {
 		for (boolean isLazy : List.of(false, true)) {
 			assertThatException()
-				.isThrownBy(() -> start(application, null, DEPLOYED, "--spring.main.lazy-initialization=" + isLazy))
+				.isThrownBy(() -> start(application, null, "--spring.main.lazy-initialization=" + isLazy))
 				.withRootCauseInstanceOf(MissingRequirementException.class);
 		}
 	}
@@ -172,17 +178,38 @@ class SlowTableTests {
 	@Test
 	void aListenerHasHeardOfTheSwitchWhenTheStartOnASlowDatabaseEnds() {
 		wakeUpAfter(8);
-		Listening listening = start(Listening.class, null, DEPLOYED);
+		Listening listening = start(Listening.class, null);
 		this.world.run(Duration.ofMillis(1));
 		assertThat(listening.heard).containsExactly("off");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { DEPLOYED, "--spring.main.cloud-platform=none" })
-	void theNodeStartsWithWhatWasReadBeforeRequestsTookAllConnections(String platform) {
+	@Test
+	void aListenerForChangesIsFoundWhileOtherListenersAreBeingAdded() {
+		this.contextFactory = (_) -> new ContendedContext();
+		assertThatException().isThrownBy(() -> start(Listening.class, null))
+			.withRootCauseInstanceOf(MissingRequirementException.class);
+	}
+
+	@Test
+	void aTableThatWasEmptyBeforeTheStartIsReadAgain() {
+		this.database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+		this.onServerStart = () -> {
+			GossipNode other = node(null);
+			other.start();
+			this.world.run(Duration.ofSeconds(1));
+			assertThat(other.services().changeValue("charging", "off", null).unsaved()).isNull();
+			other.halt();
+		};
+		Server server = start(Server.class, null);
+		this.world.run(Duration.ofSeconds(1));
+		assertThat(server.values.get("charging")).contains("off");
+	}
+
+	@Test
+	void theNodeStartsWithWhatWasReadBeforeRequestsTookAllConnections() {
 		this.database.setURL(this.url);
 		this.onServerStart = () -> this.database.setURL(DOWN);
-		assertThat(start(Server.class, null, platform).values.get("charging")).contains("off");
+		assertThat(start(Server.class, null).values.get("charging")).contains("off");
 	}
 
 	@Test
@@ -195,19 +222,19 @@ class SlowTableTests {
 			assertThat(other.services().changeValue("charging", "later", null).unsaved()).isNull();
 			other.halt();
 		};
-		assertThat(start(Server.class, null, DEPLOYED).values.get("charging")).contains("later");
+		assertThat(start(Server.class, null).values.get("charging")).contains("later");
 	}
 
 	@Test
 	void theStartFailsBeforeAnyServerOrListenerStarts() {
-		assertThatException().isThrownBy(() -> start(Server.class, null, DEPLOYED))
+		assertThatException().isThrownBy(() -> start(Server.class, null))
 			.withRootCauseInstanceOf(MissingRequirementException.class);
 	}
 
 	@Test
 	void aConstructorGetsTheSavedValueFromATableThatComesJustAfterTheJoinTimeout() {
 		wakeUpAfter(22);
-		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("off");
+		assertThat(start(Reading.class, null).seen).isEqualTo("off");
 	}
 
 	private SeedProvider anotherServiceWithAValue() {
@@ -227,13 +254,13 @@ class SlowTableTests {
 			CatchingTheRefusal.class, FirstUsingInARunner.class })
 	void theValueOfAnotherServiceExcusesNoDefaultAndTheSwitchStaysSaved(Class<?> application) {
 		SeedProvider seeds = anotherServiceWithAValue();
-		assertThatException().isThrownBy(() -> start(application, seeds, DEPLOYED))
+		assertThatException().isThrownBy(() -> start(application, seeds))
 			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
 			.hasMessageContainingAll("No running instance of its service", "another service",
 					"gossip.values.start-with-defaults=true");
 		wakeUpAfter(0);
 		this.world.run(Duration.ofSeconds(60));
-		assertThat(start(Reading.class, seeds, DEPLOYED).seen).isEqualTo("off");
+		assertThat(start(Reading.class, seeds).seen).isEqualTo("off");
 	}
 
 	@Test
@@ -245,11 +272,10 @@ class SlowTableTests {
 		this.world.run(Duration.ofSeconds(5));
 		previous.halt();
 		this.database.setURL(DOWN);
-		assertThatException().isThrownBy(() -> start(Reading.class, null, DEPLOYED))
+		assertThatException().isThrownBy(() -> start(Reading.class, null))
 			.havingRootCause()
 			.withMessageContainingAll("state directory", "gossip.values.start-with-defaults=true");
-		assertThat(start(Reading.class, null, DEPLOYED, "--gossip.values.start-with-defaults=true").seen)
-			.isEqualTo("off");
+		assertThat(start(Reading.class, null, "--gossip.values.start-with-defaults=true").seen).isEqualTo("off");
 	}
 
 	@ParameterizedTest
@@ -257,12 +283,12 @@ class SlowTableTests {
 	void aRequestThatIsTheFirstToReadAFlagWaitsForADatabaseThatIsWakingUp(
 			Class<? extends Supplier<String>> application) {
 		wakeUpAfter(12);
-		assertThat(start(application, null, DEPLOYED, "--spring.main.lazy-initialization=true").get()).isEqualTo("off");
+		assertThat(start(application, null, "--spring.main.lazy-initialization=true").get()).isEqualTo("off");
 	}
 
 	@Test
 	void afterTheJoinTimeoutARequestFailsWithoutWaiting() {
-		Supplier<String> request = start(AskingTheCluster.class, null, DEPLOYED);
+		Supplier<String> request = start(AskingTheCluster.class, null);
 		this.world.run(Duration.ofSeconds(20));
 		Duration before = this.world.now();
 		assertThatIllegalStateException().isThrownBy(request::get);
@@ -271,7 +297,7 @@ class SlowTableTests {
 
 	@Test
 	void aContextThatFailsBeforeItsNodeHasStartedHandsOutNoDefault() {
-		assertThatException().isThrownBy(() -> start(FailingAfterAnInjection.class, null, DEPLOYED));
+		assertThatException().isThrownBy(() -> start(FailingAfterAnInjection.class, null));
 		assertThatIllegalStateException().isThrownBy(() -> this.injected.get("charging"))
 			.withMessageContaining("has not been started");
 	}
@@ -279,13 +305,13 @@ class SlowTableTests {
 	@Test
 	void aChildContextThatABeanStartsDoesNotFailAHealthyStart() {
 		this.database.setURL(this.url);
-		assertThat(start(StartingAChild.class, null, DEPLOYED).values.get("charging")).contains("off");
+		assertThat(start(StartingAChild.class, null).values.get("charging")).contains("off");
 	}
 
 	@Test
 	void aRejoinDuringAnOutageDoesNotUndoTheReadOfTheTable() {
 		this.database.setURL(this.url);
-		Supplier<String> request = start(CreatedLazily.class, null, DEPLOYED);
+		Supplier<String> request = start(CreatedLazily.class, null);
 		this.database.setURL(DOWN);
 		this.contexts.getFirst().getBean(GossipLifecycle.class).rejoin();
 		assertThat(request.get()).isEqualTo("off");
@@ -308,7 +334,7 @@ class SlowTableTests {
 	@ParameterizedTest
 	@ValueSource(classes = { AskingTheCluster.class, CreatedLazily.class })
 	void aRequestThatIsTheFirstToReadAFlagFailsUntilTheTableIsRead(Class<? extends Supplier<String>> application) {
-		Supplier<String> request = start(application, null, DEPLOYED, "--spring.main.lazy-initialization=true");
+		Supplier<String> request = start(application, null, "--spring.main.lazy-initialization=true");
 		assertThatIllegalStateException().isThrownBy(request::get)
 			.withMessageContainingAll("gossip_values", "not found", "gossip.values.start-with-defaults=true");
 		assertThatIllegalStateException().isThrownBy(request::get);
@@ -330,7 +356,7 @@ class SlowTableTests {
 	@Test
 	void aRecordThatIsBoundLateFailsUntilTheTableIsRead() {
 		saveTheSwitchOfTheRecord();
-		Supplier<Billing> billing = start(BindingLate.class, null, DEPLOYED).bind();
+		Supplier<Billing> billing = start(BindingLate.class, null).bind();
 		assertThatIllegalStateException().isThrownBy(billing::get);
 		wakeUpAfter(0);
 		ValueLoading loading = TestNode.node(this.contexts.getFirst()).services().valueLoading();
@@ -341,7 +367,7 @@ class SlowTableTests {
 	@Test
 	void aRecordThatIsFirstBoundInARequestWaitsForTheTableBesideAnotherService() {
 		saveTheSwitchOfTheRecord();
-		BindingLate request = start(BindingLate.class, anotherServiceWithAValue(), DEPLOYED);
+		BindingLate request = start(BindingLate.class, anotherServiceWithAValue());
 		wakeUpAfter(10);
 		assertThat(request.bind().get().charging()).isEqualTo("off");
 	}
@@ -350,36 +376,38 @@ class SlowTableTests {
 	@ValueSource(classes = { PuttingADefault.class, PuttingAsynchronously.class })
 	void aPutIfAbsentWaitsForTheTableAndOverwritesNothing(Class<?> application) {
 		wakeUpAfter(22);
-		start(application, null, DEPLOYED);
+		start(application, null);
 		this.world.run(Duration.ofSeconds(60));
-		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("off");
+		assertThat(start(Reading.class, null).seen).isEqualTo("off");
 	}
 
 	@Test
 	void aTableThatComesJustAfterTheJoinTimeoutStillLetsItStart() {
 		wakeUpAfter(22);
-		assertThat(start(Runner.class, null, DEPLOYED).seen).containsEntry("charging", "off");
+		assertThat(start(Runner.class, null).seen).containsEntry("charging", "off");
 	}
 
 	@ParameterizedTest
-	@ValueSource(
-			strings = { "--spring.main.cloud-platform=none", DEPLOYED + " --gossip.values.start-with-defaults=true" })
-	void aLaptopAndATeamThatPrefersDefaultsStartWithThem(String arguments) {
-		assertThat(start(Reading.class, null, arguments.split(" ")).seen).isEqualTo("on");
-		assertThat(start(AskingTheCluster.class, null, arguments.split(" ")).get()).isEqualTo("on");
+	@ValueSource(strings = { "--spring.main.cloud-platform=none", "--spring.main.cloud-platform=kubernetes" })
+	void onEveryMachineOnlyATeamThatPrefersDefaultsStartsWithThem(String platform) {
+		assertThatException().isThrownBy(() -> start(Reading.class, null, platform))
+			.withRootCauseInstanceOf(MissingRequirementException.class);
+		String defaults = "--gossip.values.start-with-defaults=true";
+		assertThat(start(Reading.class, null, platform, defaults).seen).isEqualTo("on");
+		assertThat(start(AskingTheCluster.class, null, platform, defaults).get()).isEqualTo("on");
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { WithoutFlags.class, ListeningForEverything.class })
 	void anApplicationWithoutFlagsStartsDuringAnOutage(Class<?> application) {
-		start(application, null, DEPLOYED);
+		start(application, null);
 		assertThat(TestNode.node(this.contexts.getFirst()).phase()).isEqualTo(NodePhase.JOINED);
 	}
 
 	@Test
 	void aFirstDeploymentStartsBeforeItsMigrationHasCreatedTheTable() {
 		this.database.setURL("jdbc:h2:mem:" + UUID.randomUUID());
-		assertThat(start(Reading.class, null, DEPLOYED).seen).isEqualTo("on");
+		assertThat(start(Reading.class, null).seen).isEqualTo("on");
 	}
 
 	/** The name of the seeds leads to a replaced instance at first. */
@@ -394,14 +422,47 @@ class SlowTableTests {
 		AtomicReference<Address> listed = new AtomicReference<>(this.world.addNode().address());
 		this.world.after(Duration.ofSeconds(6), () -> listed.set(old.cluster().localMember().address()));
 		SeedProvider seeds = () -> List.of(listed.get().toString());
-		assertThat(start(Reading.class, seeds, DEPLOYED).seen).isEqualTo(hasValues ? "off" : "on");
-		assertThat(start(Runner.class, seeds, DEPLOYED).seen).hasSize(hasValues ? 1 : 0);
-		Supplier<String> request = start(AskingTheCluster.class, seeds, DEPLOYED);
+		assertThat(start(Reading.class, seeds).seen).isEqualTo(hasValues ? "off" : "on");
+		assertThat(start(Runner.class, seeds).seen).hasSize(hasValues ? 1 : 0);
+		Supplier<String> request = start(AskingTheCluster.class, seeds);
 		this.world.run(Duration.ofMillis(100));
 		assertThat(request.get()).isEqualTo(hasValues ? "off" : "on");
 	}
 
 	static class WithoutFlags {
+
+	}
+
+	/** Once the beans exist, every other copy of the listeners meets an addition. */
+	static class ContendedContext extends AnnotationConfigApplicationContext {
+
+		private int copies = -1;
+
+		@Override
+		protected void finishRefresh() {
+			this.copies = 0;
+			super.finishRefresh();
+		}
+
+		@Override
+		public Collection<ApplicationListener<?>> getApplicationListeners() {
+			Collection<ApplicationListener<?>> listeners = super.getApplicationListeners();
+			return (this.copies < 0 || this.copies++ % 2 == 1) ? listeners : new AbstractCollection<>() {
+
+				@Override
+				public Iterator<ApplicationListener<?>> iterator() {
+					Iterator<ApplicationListener<?>> begun = listeners.iterator();
+					addApplicationListener(ApplicationListener.forPayload(new ArrayList<>()::add));
+					return begun;
+				}
+
+				@Override
+				public int size() {
+					return listeners.size();
+				}
+
+			};
+		}
 
 	}
 

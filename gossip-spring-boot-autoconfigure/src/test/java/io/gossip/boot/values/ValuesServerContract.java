@@ -117,7 +117,7 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 			.properties(properties)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("contract", this))
 			.web(WebApplicationType.NONE)
-			.run("--spring.main.cloud-platform=kubernetes");
+			.run();
 	}
 
 	private void saveTheSwitchAndRevokeTheGrant() throws SQLException {
