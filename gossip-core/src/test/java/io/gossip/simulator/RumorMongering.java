@@ -42,7 +42,7 @@ final class RumorMongering {
 
 	private final EventHeap events = new EventHeap();
 
-	private final PacketSlab packets = new PacketSlab(false);
+	private final PacketSlab packets = new PacketSlab();
 
 	private final Network network;
 

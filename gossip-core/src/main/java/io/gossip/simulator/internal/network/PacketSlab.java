@@ -10,17 +10,6 @@ public final class PacketSlab {
 
 	private final Slots<byte[]> packets = new Slots<>();
 
-	private final boolean scribbles;
-
-	/**
-	 * Creates an empty store.
-	 * @param scribbles whether to overwrite released packets, so that tests detect an
-	 * engine that still reads them
-	 */
-	public PacketSlab(boolean scribbles) {
-		this.scribbles = scribbles;
-	}
-
 	/** Returns how many packets are on their way. */
 	public int live() {
 		return this.packets.size();
@@ -44,11 +33,12 @@ public final class PacketSlab {
 		return bytes(handle).length;
 	}
 
+	/**
+	 * Removes a packet and overwrites its bytes, as the real transport does with the next
+	 * packet, so that tests detect code that still reads them.
+	 */
 	public void release(int handle) {
-		byte[] packet = this.packets.take(handle);
-		if (this.scribbles) {
-			Arrays.fill(packet, (byte) 0xA5);
-		}
+		Arrays.fill(this.packets.take(handle), (byte) 0xA5);
 	}
 
 }

@@ -107,7 +107,7 @@ public final class World {
 
 	public World(SimulationSettings settings) {
 		this.settings = settings;
-		this.packets = new PacketSlab(settings.isSmall());
+		this.packets = new PacketSlab();
 		Links links = new Links(settings.zones(), settings.withinZone(), settings.betweenZones());
 		NetworkEncryption encryption = new NetworkEncryption(settings.encryptsDatagrams(), this.packets, stream(5));
 		this.network = new Network(this.events, this.packets, this.hosts, links, encryption, stream(1));

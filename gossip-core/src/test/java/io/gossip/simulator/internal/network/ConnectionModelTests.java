@@ -30,7 +30,7 @@ class ConnectionModelTests {
 
 	private final EventHeap events = new EventHeap();
 
-	private final PacketSlab packets = new PacketSlab(true);
+	private final PacketSlab packets = new PacketSlab();
 
 	private final Links links = new Links(1, PLAIN, PLAIN);
 

@@ -20,7 +20,7 @@ class NetworkTests {
 
 	private final EventHeap events = new EventHeap();
 
-	private final PacketSlab packets = new PacketSlab(true);
+	private final PacketSlab packets = new PacketSlab();
 
 	private final Links links = new Links(2, PLAIN, PLAIN);
 

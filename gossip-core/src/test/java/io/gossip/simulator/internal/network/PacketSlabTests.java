@@ -10,7 +10,7 @@ class PacketSlabTests {
 
 	@Test
 	void aPacketKeepsItsBytesUntilItIsReleased() {
-		PacketSlab slab = new PacketSlab(false);
+		PacketSlab slab = new PacketSlab();
 		int[] handles = new int[300];
 		for (int i = 0; i < handles.length; i++) {
 			byte[] source = new byte[i + 10];
@@ -31,7 +31,7 @@ class PacketSlabTests {
 
 	@Test
 	void theHandleOfAReleasedPacketIsReused() {
-		PacketSlab slab = new PacketSlab(false);
+		PacketSlab slab = new PacketSlab();
 		int handle = slab.store(new byte[1400], 0, 1400);
 		slab.release(handle);
 		assertThat(slab.live()).isZero();
@@ -41,7 +41,7 @@ class PacketSlabTests {
 
 	@Test
 	void aReleasedBufferIsOverwrittenSoThatLateReadersNotice() {
-		PacketSlab slab = new PacketSlab(true);
+		PacketSlab slab = new PacketSlab();
 		int handle = slab.store(new byte[] { 1, 2, 3 }, 0, 3);
 		byte[] kept = slab.bytes(handle);
 		slab.release(handle);
