@@ -71,7 +71,8 @@ public interface Effects {
 
 	/**
 	 * Delivers an application message. Listeners receive it after the engine has handled
-	 * the input.
+	 * the input. The message may point into the input, so it is valid only until the
+	 * driver reuses that buffer.
 	 */
 	default void deliver(GossipMessage message) {
 	}
