@@ -26,7 +26,8 @@ class JsonCodecBooleanTests {
 		Data data = new Data();
 		data.setActive(true);
 		return Stream.of(new Value(true, 1), new Jacksonized.Builder().isActive(true).build(), getter, child, data,
-				new Wrapper(true, 1), new Component(true), new Both(true, false), new Snake(true, 1));
+				new Wrapper(true, 1), new Component(true), new Both(true, false), new Snake(true, 1),
+				new Prefixed(true));
 	}
 
 	@ParameterizedTest
@@ -85,6 +86,37 @@ class JsonCodecBooleanTests {
 
 			public Jacksonized build() {
 				return new Jacksonized(this.isActive);
+			}
+
+		}
+
+	}
+
+	@JsonDeserialize(builder = Prefixed.Builder.class)
+	static final class Prefixed {
+
+		private final boolean isActive;
+
+		Prefixed(boolean isActive) {
+			this.isActive = isActive;
+		}
+
+		public boolean isActive() {
+			return this.isActive;
+		}
+
+		@JsonPOJOBuilder(withPrefix = "with")
+		static class Builder {
+
+			private boolean isActive;
+
+			public Builder withIsActive(boolean isActive) {
+				this.isActive = isActive;
+				return this;
+			}
+
+			public Prefixed build() {
+				return new Prefixed(this.isActive);
 			}
 
 		}
