@@ -41,15 +41,23 @@ final class BoundKeys {
 		return all;
 	}
 
+	boolean isSecret(String key, String text) {
+		return !sanitize(key, text).equals(text);
+	}
+
 	private void add(Map<String, String> texts, String name, String key, @Nullable String text) {
+		if (text != null) {
+			texts.put(name, sanitize(key, text));
+		}
+	}
+
+	private String sanitize(String key, String text) {
 		// A switch such as password-reset-enabled is no secret.
 		if ("true".equals(text) || "false".equals(text)) {
-			texts.put(name, text);
+			return text;
 		}
-		else if (text != null) {
-			String masked = Formats.labels(Map.of(key, text)).get(key);
-			texts.put(name, String.valueOf(this.sanitizer.sanitize(new SanitizableData(null, key, masked), true)));
-		}
+		String masked = Formats.labels(Map.of(key, text)).get(key);
+		return String.valueOf(this.sanitizer.sanitize(new SanitizableData(null, key, masked), true));
 	}
 
 }

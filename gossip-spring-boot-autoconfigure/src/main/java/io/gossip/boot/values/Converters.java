@@ -11,6 +11,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.DefaultConversionService;
@@ -24,6 +25,9 @@ final class Converters {
 
 	private final FormattingConversionService beans = new Recording();
 
+	/** The converter beans without Spring's converters for collections. */
+	private final FormattingConversionService own = new FormattingConversionService();
+
 	private final List<ConversionService> services = new ArrayList<>();
 
 	Converters(ConfigurableListableBeanFactory factory) {
@@ -34,6 +38,7 @@ final class Converters {
 			if (!ApplicationConversionService.addBeans(this.beans, factory, ConfigurationPropertiesBinding.VALUE)
 				.isEmpty()) {
 				this.services.add(this.beans);
+				ApplicationConversionService.addBeans(this.own, factory, ConfigurationPropertiesBinding.VALUE);
 			}
 		}
 		ConversionService general = factory.getConversionService();
@@ -50,7 +55,12 @@ final class Converters {
 
 	/** Returns whether a converter bean creates a type from a text. */
 	boolean creates(Class<?> type) {
-		return !type.isAssignableFrom(String.class) && this.beans.canConvert(String.class, type);
+		return creates(ResolvableType.forClass(type));
+	}
+
+	boolean creates(ResolvableType type) {
+		return !type.toClass().isAssignableFrom(String.class)
+				&& this.own.canConvert(TypeDescriptor.valueOf(String.class), new TypeDescriptor(type, null, null));
 	}
 
 	/**

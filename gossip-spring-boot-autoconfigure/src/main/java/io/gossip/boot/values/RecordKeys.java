@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class RecordKeys {
 	/** Ends the walk through a type that contains itself. */
 	private static final int MAX_DEPTH = 8;
 
+	private static final String MASK = "******";
+
 	private final SortedMap<String, @Nullable String> texts = new TreeMap<>();
 
 	/** The types of the absent objects that are being listed. */
@@ -36,15 +39,38 @@ final class RecordKeys {
 
 	private final Converters converters;
 
-	private RecordKeys(RecordBinder.Bound<?> bound, Converters converters) {
+	/** Whether a converted object is listed by its fields instead of its text. */
+	private final boolean isByParts;
+
+	private RecordKeys(RecordBinder.Bound<?> bound, Converters converters, boolean isByParts) {
+		this.isByParts = isByParts;
 		this.bound = bound;
 		this.converters = converters;
 	}
 
 	static SortedMap<String, @Nullable String> of(String prefix, RecordBinder.Bound<?> bound, Converters converters) {
-		RecordKeys keys = new RecordKeys(bound, converters);
-		keys.add(prefix, bound.settings().getClass(), bound.settings(), 0);
-		return keys.texts;
+		return new RecordKeys(bound, converters, /* isByParts= */ false).list(prefix);
+	}
+
+	/** Lists the keys, and masks each converted text that has a secret part. */
+	static SortedMap<String, @Nullable String> of(String prefix, RecordBinder.Bound<?> bound, Converters converters,
+			BiPredicate<String, String> isSecret) {
+		SortedMap<String, @Nullable String> keys = of(prefix, bound, converters);
+		new RecordKeys(bound, converters, /* isByParts= */ true).list(prefix).forEach((part, value) -> {
+			if (value != null && !value.equals(keys.get(part)) && isSecret.test(part, value)) {
+				keys.replaceAll((key, text) -> (text != null && isAtOrBelow(part, key)) ? MASK : text);
+			}
+		});
+		return keys;
+	}
+
+	private static boolean isAtOrBelow(String part, String key) {
+		return part.equals(key) || part.startsWith(key + ".") || part.startsWith(key + "[");
+	}
+
+	private SortedMap<String, @Nullable String> list(String prefix) {
+		add(prefix, this.bound.settings().getClass(), this.bound.settings(), 0);
+		return this.texts;
 	}
 
 	/** Returns whether a type has no keys of its own, unless it is a map or a list. */
@@ -58,7 +84,7 @@ final class RecordKeys {
 			return;
 		}
 		Class<?> type = (value != null) ? value.getClass() : declared;
-		if (this.bound.texts().containsKey(value)) {
+		if (!this.isByParts && this.bound.texts().containsKey(value)) {
 			this.texts.put(key, this.bound.texts().get(value));
 		}
 		else if (value instanceof Optional<?> optional) {
@@ -73,7 +99,7 @@ final class RecordKeys {
 		else if (isPlain(type) || type.isArray() || value instanceof Map) {
 			this.texts.put(key, (value == null || value instanceof Map) ? null : Formats.settingValue(value));
 		}
-		else if (depth > 0 && !this.bound.results().contains(value)
+		else if (!this.isByParts && depth > 0 && !this.bound.results().contains(value)
 				&& (this.converters.creates(declared) || this.converters.creates(type))) {
 			// The value is absent, or the record's constructor has made it without a
 			// text.
@@ -107,7 +133,7 @@ final class RecordKeys {
 
 	/** Returns whether an element can be written in a comma-separated list. */
 	private boolean fitsInLine(Object element) {
-		String text = this.bound.texts().get(element);
+		String text = this.isByParts ? null : this.bound.texts().get(element);
 		return (text != null) ? !text.contains(",") : isPlain(element.getClass()) && !(element instanceof Map);
 	}
 

@@ -29,9 +29,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.convert.converter.Converter;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
@@ -465,6 +468,21 @@ class BoundValueChangesTests {
 		return seen;
 	}
 
+	@Test
+	void aConvertedTextIsMaskedIfOneOfItsPartsIsSecret() {
+		Service other = new Service("--p.account=alice:s3cret", "--p.others=bob:s3cret,eve:s3cret", "--p.guest=joe");
+		other.bind("p", Logins.class);
+		Map<String, String> masked = Map.of("default", "******", "value", "******");
+		assertThat(other.endpoint.values(true)).isEqualTo(
+				Map.of("p.account", masked, "p.others", masked, "p.guest", Map.of("default", "joe", "value", "joe")));
+	}
+
+	record Login(String user, String password) {
+	}
+
+	record Logins(Login account, List<Login> others, Login guest) {
+	}
+
 	private final class Service {
 
 		final ConfigurableApplicationContext context;
@@ -483,7 +501,7 @@ class BoundValueChangesTests {
 		Map<String, String> settings() {
 			Map<String, String> all = new TreeMap<>();
 			this.context.getBean(ClusterTypedValues.class)
-				.boundKeys()
+				.boundKeys((_, _) -> false)
 				.forEach((key, bound) -> all.put(key, Objects.toString(bound.value(), "")));
 			return all;
 		}
@@ -517,6 +535,15 @@ class BoundValueChangesTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
 	static class Typed {
+
+		@Bean
+		@ConfigurationPropertiesBinding
+		static Converter<String, Login> login() {
+			return (text) -> {
+				String[] parts = text.split(":");
+				return new Login(parts[0], (parts.length > 1) ? parts[1] : null);
+			};
+		}
 
 	}
 

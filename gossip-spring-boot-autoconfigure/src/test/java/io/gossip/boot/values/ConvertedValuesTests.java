@@ -1,6 +1,7 @@
 package io.gossip.boot.values;
 
 import java.io.File;
+import java.net.URL;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -50,8 +51,9 @@ class ConvertedValuesTests {
 		Supplier<Shop> shop = this.typed.bind("shop", Shop.class);
 		Map.of("shop.fee", "7 EUR", "shop.steps", "1 EUR,2 USD", "shop.caps.gold", "9 CHF").forEach(this.values::put);
 		assertThat(shop.get().fee()).isEqualTo(new Money(7, "EUR"));
-		assertThat(this.typed.boundKeys()).containsOnly(entry("shop.fee", new BoundKey("5 EUR", "7 EUR")),
-				entry("shop.tip", new BoundKey(null, null)), entry("shop.steps", new BoundKey(null, "1 EUR,2 USD")),
+		assertThat(this.typed.boundKeys((_, _) -> false)).containsOnly(
+				entry("shop.fee", new BoundKey("5 EUR", "7 EUR")), entry("shop.tip", new BoundKey(null, null)),
+				entry("shop.steps", new BoundKey(null, "1 EUR,2 USD")),
 				entry("shop.caps.gold", new BoundKey(null, "9 CHF")));
 	}
 
@@ -60,7 +62,7 @@ class ConvertedValuesTests {
 		Supplier<Shop> shop = this.typed.bind("shop", Shop.class);
 		this.values.put("shop.tip.amount", "3");
 		assertThat(shop.get().tip().amount()).isEqualTo(3);
-		assertThat(this.typed.boundKeys()).containsKey("shop.tip.amount").doesNotContainKey("shop.tip");
+		assertThat(this.typed.boundKeys((_, _) -> false)).containsKey("shop.tip.amount").doesNotContainKey("shop.tip");
 	}
 
 	@Test
@@ -75,6 +77,12 @@ class ConvertedValuesTests {
 		this.typed.bind("mail", Mail.class);
 		assertThat(this.typed.findMistake("mail.template", "a.txt", List.of()).orElseThrow()).contains("cannot set");
 		assertThat(this.typed.findMistake("mail.others", "a.txt", List.of()).orElseThrow()).contains("cannot set");
+	}
+
+	@Test
+	void aListThatNoConverterCreatesIsNotRefusedForTheUrlInItsElements() {
+		this.typed.bind("p", Routes.class);
+		assertThat(this.typed.findMistake("p.routes", "", List.of()).orElse("")).doesNotContain("cannot set");
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -122,6 +130,12 @@ class ConvertedValuesTests {
 	}
 
 	record Shop(@DefaultValue("5 EUR") Money fee, Money tip, List<Money> steps, Map<String, Money> caps) {
+	}
+
+	record Route(String name, URL target) {
+	}
+
+	record Routes(List<Route> routes) {
 	}
 
 	record Template(File file) {
