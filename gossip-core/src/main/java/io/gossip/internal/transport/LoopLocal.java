@@ -4,6 +4,7 @@ import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.support.SocketAddresses;
 import io.netty.util.concurrent.FastThreadLocal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The objects that all nodes of one event loop share: scratch buffers, converted
@@ -35,6 +36,8 @@ public final class LoopLocal {
 
 	private byte[] encryptScratch = {};
 
+	private @Nullable ReadBuffer readBuffer;
+
 	private LoopLocal() {
 	}
 
@@ -57,6 +60,13 @@ public final class LoopLocal {
 			this.packetScratch = new PacketScratch(bytes);
 		}
 		return this.packetScratch;
+	}
+
+	ReadBuffer readBuffer() {
+		if (this.readBuffer == null) {
+			this.readBuffer = new ReadBuffer();
+		}
+		return this.readBuffer;
 	}
 
 	/**

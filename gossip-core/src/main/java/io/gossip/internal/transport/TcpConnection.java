@@ -153,6 +153,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 			this.isOutdated = tls.begin(connected, this);
 		}
 		else {
+			connected.config().setRecvByteBufAllocator(LoopLocal.current().readBuffer());
 			this.handshake.begin();
 		}
 	}

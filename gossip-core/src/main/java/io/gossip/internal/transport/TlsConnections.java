@@ -24,6 +24,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.channel.PreferHeapByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
@@ -83,6 +84,9 @@ final class TlsConnections {
 				step.run();
 			}
 		}));
+		// The handler collects records in buffers that Netty may not pool, which is cheap
+		// only on the heap. The JDK's ciphers work on arrays anyway.
+		channel.config().setAllocator(new PreferHeapByteBufAllocator(channel.alloc()));
 		channel.pipeline().addFirst(tls, new Handshake(tls, connection));
 		return () -> !own.equals(this.certificate.get());
 	}
