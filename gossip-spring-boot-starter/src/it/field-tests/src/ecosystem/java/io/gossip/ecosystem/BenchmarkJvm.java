@@ -7,7 +7,8 @@ import io.gossip.testing.ChildProcess;
 
 /**
  * Runs a benchmark's main class, which prints rows of a table. Unlike that of the tests,
- * its JVM has the optimizing compiler and no assertions.
+ * its JVM has the optimizing compiler and no assertions. Unless {@code benchmark.heap}
+ * names another size, its heap is that of a container with 2 GB.
  */
 final class BenchmarkJvm {
 
@@ -22,7 +23,7 @@ final class BenchmarkJvm {
 	}
 
 	static Stream<String> rows(String classPath, Class<?> main, String title) {
-		return ChildProcess.jdkTool("java", "-Xmx2g", "-cp", classPath, main.getName(), title)
+		return ChildProcess.jdkTool("java", "-Xmx" + System.getProperty("benchmark.heap", "512m"), "-cp", classPath, main.getName(), title)
 			.run()
 			.lines()
 			.filter((line) -> line.startsWith("|"));
