@@ -166,7 +166,7 @@ class PostgresValuesIT extends ValuesServerContract {
 		stopAll();
 		server.dumpAndEmpty();
 		server.restore("pre-data");
-		ConfigurableApplicationContext context = start("--gossip.join.timeout=100ms");
+		ConfigurableApplicationContext context = start("--gossip.join.timeout=100ms", "--" + WITH_DEFAULTS);
 		ValueLoading loading = TestNode.node(context).services().valueLoading();
 		assertThat(loading.unreadTable()).isNotNull();
 		awaitWarning(context, "no primary key");
@@ -227,7 +227,7 @@ class PostgresValuesIT extends ValuesServerContract {
 		ConfigurableApplicationContext impatient;
 		server.kill();
 		try {
-			impatient = start("--gossip.join.timeout=100ms");
+			impatient = start("--gossip.join.timeout=100ms", "--" + WITH_DEFAULTS);
 			assertThat(whenReady(impatient)).isEmpty();
 			awaitWarning(impatient, "cannot read the cluster values from the table gossip_values");
 			patient = CompletableFuture.supplyAsync(() -> start("--gossip.node.name=patient"));

@@ -41,7 +41,7 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 
 	private static final Duration OFTEN = Duration.ofMillis(100);
 
-	private static final String WITH_DEFAULTS = "gossip.values.start-with-defaults=true";
+	static final String WITH_DEFAULTS = "gossip.values.start-with-defaults=true";
 
 	private String seed = "optional:127.0.0.1:1";
 
@@ -98,7 +98,8 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 	}
 
 	private ConfigurableApplicationContext startAsUser() {
-		return start("--test.url=" + url().replace("user=test", "user=app"), "--gossip.join.timeout=100ms");
+		return start("--test.url=" + url().replace("user=test", "user=app"), "--gossip.join.timeout=100ms",
+				"--" + WITH_DEFAULTS);
 	}
 
 	@Test
@@ -138,7 +139,7 @@ abstract class ValuesServerContract extends JdbcValuesContract {
 	}
 
 	@Test
-	void aDeniedTableFailsTheStartOfADeployedInstanceWithNeitherFlagsNorJobs() throws SQLException {
+	void aDeniedTableFailsTheStartOfAnInstanceWithNeitherFlagsNorJobs() throws SQLException {
 		saveTheSwitchAndRevokeTheGrant();
 		assertThatTheStartIsDenied(WithoutFlags.class);
 	}
