@@ -82,7 +82,8 @@ class ConvertedValuesTests {
 	@Test
 	void aListThatNoConverterCreatesIsNotRefusedForTheUrlInItsElements() {
 		this.typed.bind("p", Routes.class);
-		assertThat(this.typed.findMistake("p.routes", "", List.of()).orElse("")).doesNotContain("cannot set");
+		assertThat(this.typed.findMistake("p.routes", "", List.of()).orElseThrow()).contains("No converter found")
+			.doesNotContain("cannot set");
 	}
 
 	@Configuration(proxyBeanMethods = false)
