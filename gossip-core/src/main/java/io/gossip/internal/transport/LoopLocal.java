@@ -4,7 +4,6 @@ import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.support.SocketAddresses;
 import io.netty.util.concurrent.FastThreadLocal;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The objects that all nodes of one event loop share: scratch buffers, converted
@@ -36,7 +35,7 @@ public final class LoopLocal {
 
 	private byte[] encryptScratch = {};
 
-	private @Nullable ReadBuffer readBuffer;
+	private final ReadBuffer readBuffer = new ReadBuffer();
 
 	private LoopLocal() {
 	}
@@ -63,9 +62,6 @@ public final class LoopLocal {
 	}
 
 	ReadBuffer readBuffer() {
-		if (this.readBuffer == null) {
-			this.readBuffer = new ReadBuffer();
-		}
 		return this.readBuffer;
 	}
 
