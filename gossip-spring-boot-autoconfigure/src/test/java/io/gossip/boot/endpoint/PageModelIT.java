@@ -248,6 +248,20 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "alive 8082, node-2", "node-2 8082, node-2", "port 8082, node-2", "version 1, node-2 node-12",
+			"node 8082, node-2", "alive 12, node-1 node-12", "node 1, node-1", "rack 7, node-12", "node 7, ''",
+			"eu 1, ''", "port 808, ''", "node-1 8082, ''", "failed 8082, ''" })
+	void aWordAndItsNumberAreANameOrElseAKeyAndItsValueOrElseTwoWords(String query, String names) {
+		assertThat(evaluate("""
+				const members = [['node-1', { version: '12' }],
+					['node-2', { version: '1', node: '1', 'gossip.http.port': '8082' }],
+					['node-12', { version: '1.4', rack: '7' }], ['rack-b', { version: '7' }]]
+					.map(([name, metadata]) => ({ ...answer.members[0], name, zone: 'eu-2', id: 'f', metadata }));
+				return matching(members, '%s').map(({ name }) => name).join(' ');
+				""".formatted(query))).isEqualTo(names);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "orders-56", "orders-567c9d8b4-4", "orders567" })
 	void aNameIsFoundWhileItIsBeingTyped(String query) {
 		assertThat(evaluate("""
@@ -272,6 +286,48 @@ class PageModelIT {
 				await navigation.back().finished;
 				return location.href;
 				""")).isEqualTo(url);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			open escape table search open back           | #table&search=eu
+			open table search back                       | #table&search=eu
+			search open escape table back                | #table
+			table search open map back                   | #search=eu
+			open back table search forward               | #table&member=orders-1&search=eu
+			open back table forward search back          | #table&search=eu
+			open escape back forward table open back     | #table
+			open table back search open map back forward | #member=orders-1&search=eu
+			link open search back                        | #table&search=eu
+			search open link back                        | #member=orders-1&search=eu
+			""")
+	void backAndForwardChangeOnlyTheOpenMemberUnlessTheyLeaveALink(String steps, String fragment) {
+		browser.open(url, 1440, 900, false);
+		browser.await("#headline", "does not answer");
+		String shown = evaluate("""
+				const click = (selector) => document.querySelector(selector).click();
+				const redrawn = (move) => new Promise((resolve) => {
+					addEventListener('popstate', () => setTimeout(resolve), { once: true });
+					move();
+				});
+				const type = (value) => Object.assign(search, { value }).dispatchEvent(new Event('input'));
+				const opener = Object.assign(document.createElement('button'), { hidden: true });
+				opener.dataset.open = answer.members[0].id;
+				const steps = { open: () => document.body.appendChild(opener).click(), search: () => type('eu'),
+					escape: () => document.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' })),
+					table: () => click('[data-view=table]'), map: () => click('[data-view=map]'),
+					back: () => redrawn(() => history.back()), forward: () => redrawn(() => history.forward()),
+					link: () => redrawn(() => location.hash = 'table&member=orders-2') };
+				for (const step of '%s'.split(' ')) {
+					await steps[step]();
+				}
+				const member = document.querySelector('#side .title')?.textContent;
+				return `${location.hash} #` + [!document.getElementById('table').hidden && 'table',
+					member && `member=${member}`, search.value && `search=${search.value}`].filter(Boolean).join('&');
+				""".formatted(steps));
+		browser.open(url, 1440, 900, false);
+		browser.await("#headline", "does not answer");
+		assertThat(shown).as("the fragment, and what the page shows").isEqualTo(fragment + " " + fragment);
 	}
 
 	@Test

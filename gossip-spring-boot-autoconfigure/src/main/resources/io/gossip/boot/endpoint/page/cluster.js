@@ -2,7 +2,7 @@
 
 import { html, icon, show } from './dom.js';
 import { keepingFocus } from './focus.js';
-import { changeLink, readLink } from './link.js';
+import { arrive, changeLink, readLink } from './link.js';
 import { find, isRing, map, next } from './map.js';
 import { bestMatch, figures, isRecent, look, matching, read, STATES } from './model.js';
 import { caches, jobs } from './sheets.js';
@@ -191,6 +191,7 @@ function search(query) {
 }
 
 function followLink() {
+	arrive();
 	box('search').value = readLink().search;
 	set({});
 }
@@ -286,6 +287,6 @@ on('theme', 'click', () => {
 	storage['gossip.theme'] = root.theme;
 });
 addEventListener('resize', () => set({}));
-addEventListener('hashchange', followLink);
+addEventListener('popstate', followLink);
 followLink();
 keepAsking();

@@ -8,16 +8,27 @@ export function readLink() {
 		member: parts.get('member') ?? '', search: parts.get('search')?.trim() ?? '' };
 }
 
+/** What the page showed last, and in which pair of history entries: one without a member, and the step that opens it. */
+let shown = { ...readLink(), pair: history.state?.pair };
+
 /**
  * Changes parts of the fragment. Assigning `location.hash` would scroll to the section of that name.
  * @param {{ view?: string, member?: string, search?: string }} change
  */
 export function changeLink(change) {
+	// Opening a member is a step that Back undoes. Closing it is none, and the next member reuses the step.
+	if (change.member && !history.state?.isStep) {
+		history.replaceState({ pair: Math.random() }, '');
+		changeLink({ member: '' });
+		history.pushState({ ...history.state, isStep: true }, '');
+	}
 	const { view, ...rest } = { ...readLink(), ...change };
 	const parts = [view !== 'map' && encodeURIComponent(view ?? ''),
 		String(new URLSearchParams(Object.entries(rest).filter(([, value]) => value)))].filter(Boolean);
-	// Opening a member is a step that Back undoes. Closing it is none, and the next member reuses the step.
-	const isStep = rest.member && !readLink().member && !history.state?.isStep;
-	history[isStep ? 'pushState' : 'replaceState'](isStep ? { isStep: true } : history.state, '',
-		parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
+	history.replaceState(history.state, '', parts.length ? `#${parts.join('&')}` : location.pathname + location.search);
+	shown = { ...readLink(), pair: history.state?.pair };
 }
+
+/** Keeps the view and the search if Back or Forward has moved within a pair. Any other entry is a link of its own. */
+export const arrive = () => changeLink(shown.pair && shown.pair === history.state?.pair
+	? { view: shown.view, search: shown.search } : {});

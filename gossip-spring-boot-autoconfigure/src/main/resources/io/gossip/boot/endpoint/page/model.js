@@ -163,16 +163,27 @@ const spaced = (text) => ` ${text.toLowerCase().match(/\p{L}+|\d+/gu)?.join(' ')
 /** Returns the members that have all words of a search. Those with the exact value or number come instead of others. */
 export function matching(members, query) {
 	const everybody = members.map(fieldsOf);
+	const firstFound = (...tests) => tests.find((test) => everybody.some(test)) ?? (() => false);
+	const has = (key, isWanted) => ({ all }) => all.some(([each, value]) => each === key && isWanted(value));
+	const byText = (parts, isWhole) => {
+		const tests = parts.map((part) => containing(part, isWhole));
+		return ({ shown }) => tests.every((test) => shown.some(test));
+	};
+	const byWords = (parts) => firstFound(byText(parts, true), byText(parts, false));
 	const tests = [...query.toLowerCase().matchAll(WORDS)].map(([word, key, whole, start]) => {
-		const has = (isWanted) => ({ all }) => all.some(([each, value]) => each === key && isWanted(value));
-		const exact = has((value) => (whole ? JSON.stringify(value) === whole : value === start));
-		const byKey = whole || (start && everybody.some(exact)) ? exact : has((value) => value.startsWith(start));
+		const parts = word.split(/\s+/);
+		if (!key && parts.length > 1) {
+			// Where names such as node-2 exist, "node 1" asks for one of them, so on its own that number can only be a port.
+			const [text, number] = parts, numbered = new RegExp(`${spaced(text).trimStart()}\\d`);
+			const isNumbered = everybody.some(({ shown }) => shown.some(([, value]) => numbered.test(spaced(value))));
+			const isText = byWords([text]), isNumber = isNumbered ? has('port', (port) => port === number) : byWords([number]);
+			return firstFound(byText([word], true), has(text, (value) => value.match(/^\d+/)?.[0] === number),
+				(fields) => isText(fields) && isNumber(fields));
+		}
+		const exact = has(key, (value) => (whole ? JSON.stringify(value) === whole : value === start));
+		const byKey = whole || (start && everybody.some(exact)) ? exact : has(key, (value) => value.startsWith(start));
 		// What looks like key:value may also be an address.
-		const byText = (isWhole) => {
-			const parts = (key ? word.split(/\s+/) : [word]).map((part) => containing(part, isWhole));
-			return ({ shown }) => parts.every((part) => shown.some(part));
-		};
-		const byWord = byText((!key && /\s/.test(word)) || everybody.some(byText(true)));
+		const byWord = byWords(parts);
 		return (fields) => byKey(fields) || byWord(fields);
 	});
 	return everybody.filter((fields) => tests.every((test) => test(fields))).map(({ member }) => member);
