@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the kind of event, such as {@code Failed}
  * @param member the name of the member that the event is about
  * @param id the identity of that member
+ * @param zone the zone of that member, or empty if it has none
  * @param incarnation the incarnation of that member after the change
  * @param accuser the member that first suspected the member of the event: its name, or
  * its identity if this node does not know the name; null if the event has no accuser
@@ -45,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  * their old and new values; null for other events
  * @param viewHash the view hash of this node when it handled the event
  */
-record EventDescriptor(Instant time, String kind, String member, String id, long incarnation, @Nullable String accuser,
-		@Nullable Integer confirmations, @Nullable Long suspectedMillis, @Nullable Boolean processEnded,
-		@Nullable String change, @Nullable List<String> details, String viewHash) {
+record EventDescriptor(Instant time, String kind, String member, String id, String zone, long incarnation,
+		@Nullable String accuser, @Nullable Integer confirmations, @Nullable Long suspectedMillis,
+		@Nullable Boolean processEnded, @Nullable String change, @Nullable List<String> details, String viewHash) {
 
 	private static final int MAX_DETAILS = 10;
 
@@ -84,8 +85,8 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			incarnation = other.incarnation();
 		}
 		return new EventDescriptor(time, event.getClass().getSimpleName(), subject.name(), subject.id().toString(),
-				incarnation, accuser, confirmations, suspectedMillis, processEnded, change, details,
-				Formats.viewHash(view.hash()));
+				subject.zone().name(), incarnation, accuser, confirmations, suspectedMillis, processEnded, change,
+				details, Formats.viewHash(view.hash()));
 	}
 
 	private static @Nullable String arrivalOf(Member member, Member self, Instant time) {

@@ -56,6 +56,7 @@ class GossipEndpointTests {
 		JsonNode failed = json.get("events").get(0);
 		assertThat(failed.get("kind").asString()).isEqualTo("Failed");
 		assertThat(failed.get("member").asString()).isEqualTo("node-1");
+		assertThat(failed.get("zone").asString()).isEqualTo("zone-1");
 		assertThat(failed.get("accuser").asString()).isEqualTo("node-0");
 		assertThat(failed.get("confirmations").isIntegralNumber()).isTrue();
 		assertThat(failed.get("suspectedMillis").asLong()).isPositive();

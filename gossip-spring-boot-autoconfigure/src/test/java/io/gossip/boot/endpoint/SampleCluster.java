@@ -261,8 +261,9 @@ final class SampleCluster {
 	private void event(String kind, int member, long agoMillis, @Nullable String accuser, @Nullable String change) {
 		MemberDescriptor subject = this.members.get(member);
 		boolean isFailure = kind.equals("Failed");
-		this.events.add(new EventDescriptor(NOW.minusMillis(agoMillis), kind, subject.name(), subject.id(), 1, accuser,
-				isFailure ? 2 : null, isFailure ? 1124L : null, isFailure ? false : null, change, null, "4821093"));
+		this.events.add(new EventDescriptor(NOW.minusMillis(agoMillis), kind, subject.name(), subject.id(),
+				subject.zone(), 1, accuser, isFailure ? 2 : null, isFailure ? 1124L : null, isFailure ? false : null,
+				change, null, "4821093"));
 	}
 
 	private void restart(int member, long agoMillis) {
