@@ -691,7 +691,7 @@ class PageModelIT {
 				answer.members.forEach((member, i) => member.zone = `zone-${i + 1}`);
 				answer.zones = answer.members.map(({ zone }) => ({ name: zone, reachable: true }));
 				const last = answer.members[11];
-				answer.events = [{ kind: 'Failed', id: last.id, member: last.name, time: answer.time }];
+				answer.events = [{ kind: 'Failed', id: last.id, member: last.name, zone: last.zone, time: ago(0) }];
 				return texts(times(read(answer), 900, false)).filter((text) => text.startsWith('zone')).join(' ');
 				""")).matches("(zone-\\d+ ){5}zone-\\d+").contains("zone-1 ").endsWith("zone-12");
 	}

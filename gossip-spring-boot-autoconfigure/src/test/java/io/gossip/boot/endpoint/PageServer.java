@@ -39,7 +39,7 @@ final class PageServer implements AutoCloseable {
 	}
 
 	/** Adds an answer, and returns the address at which the page shows it. */
-	String add(String name, GossipDescriptor answer) {
+	String add(String name, Object answer) {
 		this.answers.put(name, MAPPER.writeValueAsBytes(answer));
 		return "http://127.0.0.1:" + this.server.getAddress().getPort() + "/" + name + "/gossip";
 	}

@@ -126,7 +126,9 @@ function offerViews(cluster, wanted) {
 function drawTimes(cluster, width) {
 	const isSmall = isRing(cluster, width);
 	const isLow = !STACKED.matches && innerHeight < 800;
-	show(box('times'), times(cluster, width, isSmall, isLow ? 3 : 6), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
+	// The time line ends at the last answer, because nothing is known about the time since then.
+	const answered = cluster.isStale ? { ...read(state.answer), isStale: true } : cluster;
+	show(box('times'), times(answered, width, isSmall, isLow ? 3 : 6), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
 		.map((each) => html('span', {}, icon(each.toLowerCase(), 14), ` ${STATES[each]}`)),
 	html('span', {}, icon('trouble', 14), ' has a problem'),
 	html('span', {}, icon('idle', 14), ' gets no calls'),

@@ -118,7 +118,7 @@ function hiddenFailures({ members, events }, now) {
 	const last = new Map(events.filter(({ kind }) => ['Joined', 'Failed'].includes(kind)).reverse().map((event) => [event.id, event]));
 	members.filter(({ state }) => state !== 'LEFT').forEach(({ id }) => last.delete(id));
 	return [...last.values()].filter(({ kind }) => kind === 'Failed')
-		.map(({ id, member, time }) => ({ id, name: member, sinceMillis: now - Date.parse(time) })).filter(isRecent);
+		.map(({ id, member, zone, time }) => ({ id, name: member, zone, sinceMillis: now - Date.parse(time) })).filter(isRecent);
 }
 
 export const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;

@@ -14,23 +14,37 @@ const LANE = 26;
 
 const STATE_AFTER = { Joined: 'alive', Recovered: 'alive', Suspected: 'suspect', Failed: 'failed', Left: 'left' };
 
-/** Returns the distance of the ticks. The time line ends before the first long silence, such as that of last night. */
-function stepMillis(ages) {
+const DAY_MILLIS = 86_400_000;
+
+/** Returns the distance of the ticks. The time line reaches back to each failure, and else to the first long silence. */
+function stepMillis(ages, failures) {
 	const silence = ages.findIndex((age, i) => age > 8 * Math.max(45_000, ages[i - 1] ?? 0));
-	const reach = 1.05 * Math.max(45_000, ...ages.slice(0, silence < 0 ? ages.length : silence));
-	return 1000 * (STEPS_SECONDS.find((step) => step * 4000 >= reach) ?? STEPS_SECONDS.at(-1));
+	const reach = 1.05 * Math.max(45_000, ...ages.slice(0, silence < 0 ? ages.length : silence),
+		...failures.map(({ sinceMillis }) => sinceMillis));
+	return STEPS_SECONDS.map((step) => 1000 * step).find((step) => 4 * step >= reach) ?? DAY_MILLIS * Math.ceil(reach / 4 / DAY_MILLIS);
+}
+
+/** Returns an event for each failure that the headline mentions, newest first, also if the node has not kept the event. */
+function failureEvents({ failures, events, now }) {
+	return [...failures].sort((a, b) => a.sinceMillis - b.sinceMillis).map(({ id, name, zone, sinceMillis }) => {
+		const last = events.find((event) => event.id === id && ['Joined', 'Failed'].includes(event.kind));
+		return last?.kind === 'Failed' ? last : { kind: 'Failed', id, member: name, zone, time: new Date(now - sinceMillis).toISOString() };
+	});
 }
 
 /** Returns the time line as a picture of the given width. */
 export function times(cluster, width, isSmall, most = MAX_LANES) {
-	const all = entries(cluster.events).filter(({ kind }) => kind !== 'found')
+	const failed = failureEvents(cluster);
+	const events = [...new Set([...cluster.events, ...failed])].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+	const all = entries(events).filter(({ kind }) => kind !== 'found')
 		.map((entry) => ({ ...entry, age: cluster.now - entry.at }));
-	const step = stepMillis(all.map(({ age }) => age));
+	const step = stepMillis(all.map(({ age }) => age), cluster.failures);
 	const shown = all.filter(({ age }) => age <= 4 * step);
-	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : cluster.named.get(event.member)?.zone);
-	const failuresFirst = [...shown.filter(({ kind }) => kind === 'Failed'), ...shown];
-	const lanes = isSmall ? busiest(processes(cluster, shown), 'id', failuresFirst.map(({ event }) => event.id), most)
-		: busiest(cluster.zones, 'name', shown.map(({ event }) => zoneOf(event)), most);
+	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : event.zone);
+	const failuresFirst = [...failed, ...[...shown.filter(({ kind }) => kind === 'Failed'), ...shown].map(({ event }) => event)];
+	const zones = [...new Set([...cluster.zones.map(({ name }) => name), ...failuresFirst.map(zoneOf)])].sort(byName);
+	const lanes = isSmall ? busiest(processes(cluster, shown), 'id', failuresFirst.map(({ id }) => id), most)
+		: busiest(zones.map((name) => ({ name })), 'name', failuresFirst.map(zoneOf), most);
 	// If the names would leave too little room, they are shortened, or on a phone each stands above its lane.
 	const names = Math.max(130, ...lanes.map(({ name }) => widthOf(name) + 12));
 	const [left, above] = names > width * 0.4 && width < 600 ? [26, 16] : [Math.min(names, width * 0.4), 0];
@@ -41,12 +55,12 @@ export function times(cluster, width, isSmall, most = MAX_LANES) {
 	[0, 1, 2, 3, 4].map((i) => [
 		svg('path', { class: 'grid', d: `M${x(i * step)} 0V${height - 22}` }),
 		svg('text', { class: 'dim', x: x(i * step), y: height - 6, 'text-anchor': i ? 'middle' : 'end' },
-			i ? `−${span(i * step)}` : 'now')
+			i ? `−${span(i * step)}` : cluster.isStale ? 'then' : 'now')
 	]),
 	lanes.map((lane, i) => {
 		const y = (i + 1) * (LANE + above) - LANE / 2;
 		return [svg('text', { x: 0, y: y + 4 - above }, fit(lane.name || 'no zone', above ? width : left - 10)), isSmall
-			? life(cluster, lane, x, y) : marks(shown.filter(({ event }) => zoneOf(event) === lane.name), x, y)];
+			? life({ ...cluster, events }, lane, x, y) : marks(shown.filter(({ event }) => zoneOf(event) === lane.name), x, y)];
 	}));
 }
 
