@@ -75,7 +75,9 @@ class SmallHeapIT {
 			eventually("all messages", () -> heard.get() == SUBSCRIBERS * MESSAGES);
 		}
 		System.out.println("Stage: one buffer");
-		Arena.ofShared().close();
+		try (Arena arena = Arena.ofShared()) {
+			arena.allocate(1).fill((byte) 1);
+		}
 		System.out.println("Stage: done");
 	}
 
