@@ -26,15 +26,17 @@ public final class AdvancedSettings {
 			Setting.size("advanced.transport.max-datagram-size", 1232, 576, 8192));
 
 	/**
-	 * Maximum size of one message on a TCP connection, which also limits direct messages.
+	 * Maximum size of one message on a TCP connection. It also limits the size of a
+	 * message that the application sends to a single member.
 	 */
 	public static final Setting<Integer> MAX_FRAME_SIZE = add(
 			Setting.size("advanced.transport.max-frame-size", 64 * 1024, 24 * 1024, 1 << 20));
 
 	/**
 	 * Maximum number of open TCP connections, incoming and outgoing together. With
-	 * certificates, a node needs two for each other member. A cache's evictions go
-	 * directly to up to two fifths as many instances, and are gossiped to more.
+	 * certificates, a node needs two for each other member. Cache evictions are sent
+	 * directly as long as the number of receivers is at most two fifths of this value
+	 * (102 by default). With more receivers, evictions are spread by gossip.
 	 */
 	public static final Setting<Integer> MAX_CONNECTIONS = add(
 			Setting.number("advanced.transport.max-connections", 256, 2, 65536));
@@ -46,9 +48,9 @@ public final class AdvancedSettings {
 			Duration.ofSeconds(2), Duration.ofMillis(10), Duration.ofMinutes(5)));
 
 	/**
-	 * How long an unused TCP connection stays open: by default 20 seconds, or three
-	 * minutes with certificates. TLS connections, and those that watch for crashes, get a
-	 * keepalive within this time.
+	 * How long an unused TCP connection stays open. The default is 20 seconds, or three
+	 * minutes with certificates. TLS connections, and connections that serve to detect
+	 * crashes, get a keepalive within this time.
 	 */
 	public static final Setting<Duration> IDLE_TIMEOUT = add(
 			Setting.duration("advanced.transport.idle-timeout", null, Duration.ofMillis(100), Duration.ofDays(1))
@@ -74,18 +76,18 @@ public final class AdvancedSettings {
 			Duration.ofSeconds(3), Duration.ofMillis(10), Duration.ofDays(1)));
 
 	/**
-	 * Maximum bytes per second that this node sends to joining nodes. If the member table
-	 * is larger, the limit rises to its size. Among more than 64 members, a single join
-	 * normally stays far below this limit, because the table comes in paced shares from
-	 * many members.
+	 * Maximum bytes per second that this node sends to joining nodes. If the member list
+	 * is larger than this value, the node may send one whole list per second. In a
+	 * cluster of more than 64 members, a single join normally stays far below this limit,
+	 * because many members each send a part of the list at a limited rate.
 	 */
 	public static final Setting<Integer> MAX_SNAPSHOT_TRAFFIC = add(
 			Setting.size("advanced.join.max-snapshot-traffic-per-second", 512 * 1024, 64 * 1024, 1 << 30));
 
 	/**
-	 * Longest wait for an answer before the node also probes over TCP. Must be at most
-	 * half of the probe interval. By default half of the probe interval, but no more than
-	 * 500ms unless the preset is wan.
+	 * Longest wait for the answer to a probe before the node also probes over TCP. Must
+	 * be at most half of the probe interval. With the preset wan, the default is half of
+	 * the probe interval. With the other presets, that default is limited to 500ms.
 	 */
 	public static final Setting<Duration> PROBE_TIMEOUT = add(
 			Setting.duration("advanced.failure-detection.probe-timeout", null, Duration.ofMillis(1), Duration.ofDays(1))
@@ -98,29 +100,33 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.indirect-probes", 3, 0, 16));
 
 	/**
-	 * Factor by which the suspicion timeout exceeds its minimum if no other member
-	 * confirms the suspicion.
+	 * Factor by which the suspicion timeout grows if other members do not confirm the
+	 * suspicion. That timeout is the time that a suspected member has to show that it is
+	 * alive. It is calculated from the gossip interval, the probe timeout and the size of
+	 * the cluster.
 	 */
 	public static final Setting<Integer> MAX_SUSPICION_FACTOR = add(
 			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
 
 	/**
-	 * Number of further accusers with which a suspicion has its minimum timeout instead
-	 * of its maximum. With 0, a single accuser is enough, as in plain SWIM.
+	 * Number of other members that must confirm a suspicion before the short suspicion
+	 * timeout applies. Until then, the timeout is multiplied by max-suspicion-factor.
+	 * With 0, the short timeout always applies, as in plain SWIM.
 	 */
 	public static final Setting<Integer> SUSPICION_CONFIRMATIONS = add(
 			Setting.number("advanced.failure-detection.suspicion-confirmations", 1, 0, 8));
 
 	/**
-	 * Upper limit of Lifeguard's local health score, or 0 to disable it. The score rises
-	 * while this node is slow or loses packets, which makes it probe less often.
+	 * Upper limit of the local health score (from the Lifeguard paper), or 0 to disable
+	 * the score. The score rises while this node is slow or loses packets. With a higher
+	 * score, the node probes less often.
 	 */
 	public static final Setting<Integer> MAX_LOCAL_HEALTH = add(
 			Setting.number("advanced.failure-detection.max-local-health", 8, 0, 32));
 
 	/**
-	 * Maximum time that this node waits for a member that has announced a pause. 0
-	 * ignores announcements.
+	 * Maximum time that this node waits for a member that has announced a pause. With 0,
+	 * the node ignores such announcements.
 	 */
 	public static final Setting<Duration> MAX_ANNOUNCED_PAUSE = add(
 			Setting.duration("advanced.failure-detection.max-announced-pause", Duration.ofMinutes(1), Duration.ZERO,
@@ -155,15 +161,17 @@ public final class AdvancedSettings {
 			Duration.ofMillis(5), Duration.ZERO, Duration.ofMinutes(1)));
 
 	/**
-	 * Maximum number of times that a node transmits each update. 0 disables the gossiping
-	 * of updates and broadcasts, so that updates spread by anti-entropy alone.
+	 * Maximum number of times that a node transmits each update. With 0, the node gossips
+	 * neither updates nor application data, and updates spread only through anti-entropy
+	 * syncs.
 	 */
 	public static final Setting<Integer> MAX_SENDS = add(Setting.number("advanced.dissemination.max-sends", 8, 0, 64));
 
 	/**
 	 * Maximum bytes of membership updates sent per second, including those piggybacked on
 	 * probes. The limit is up to seven times higher while many members start at once.
-	 * Broadcasts have their own limit of four times this value.
+	 * Gossiped application data, such as cluster values and messages, has a separate
+	 * limit of four times this value.
 	 */
 	public static final Setting<Integer> MAX_RUMOR_TRAFFIC = add(
 			Setting.size("advanced.dissemination.max-traffic-per-second", 20 * 1024, 1 << 10, 1 << 30));
@@ -176,22 +184,23 @@ public final class AdvancedSettings {
 	public static final long MESSAGES_FACTOR = 4;
 
 	/**
-	 * Fraction of the update packets that go to other zones. A small zone raises it so
-	 * that its updates still reach the others. With 1, zones are ignored.
+	 * Fraction of the update packets that go to other zones. Members of a small zone
+	 * automatically use a higher fraction, so that their updates still reach the other
+	 * zones. With 1, zones are ignored.
 	 */
 	public static final Setting<Double> CROSS_ZONE_SHARE = add(
 			Setting.share("advanced.dissemination.cross-zone-share", 0.25, 0.01, 1));
 
 	/**
-	 * Interval between anti-entropy syncs with a random member, or 0 to disable periodic
-	 * syncs.
+	 * Interval between anti-entropy syncs, in which this node compares its state with a
+	 * random member and repairs differences. With 0, there are no periodic syncs.
 	 */
 	public static final Setting<Duration> ANTI_ENTROPY_INTERVAL = add(Setting.duration("advanced.anti-entropy.interval",
 			Duration.ofSeconds(30), Duration.ZERO, Duration.ofDays(1)));
 
 	/**
-	 * How long the view hashes of peers must differ from this node's before it starts a
-	 * sync without waiting for the interval.
+	 * How long the views of other members must differ from this node's view before the
+	 * node starts a sync, without waiting for the anti-entropy interval.
 	 */
 	public static final Setting<Duration> DIVERGENCE_DELAY = add(
 			Setting.duration("advanced.anti-entropy.divergence-delay", Duration.ofMillis(1750), Duration.ofMillis(100),
@@ -212,28 +221,29 @@ public final class AdvancedSettings {
 			Setting.size("advanced.anti-entropy.max-traffic-per-second", 8 * 1024, 1 << 10, 1 << 30));
 
 	/**
-	 * Time between two attempts to heal a partition. Each attempt pings one failed
-	 * member, and up to eight seeds that are not live members.
+	 * Time between two attempts to reconnect after a network partition. Each attempt
+	 * pings one failed member, and up to eight seeds that are not live members.
 	 */
 	public static final Setting<Duration> HEALING_INTERVAL = add(Setting.duration("advanced.healing.interval",
 			Duration.ofSeconds(10), Duration.ofMillis(100), Duration.ofDays(1)));
 
 	/**
-	 * How long this node remembers failed and left members.
+	 * How long this node remembers members that have failed or left.
 	 */
 	public static final Setting<Duration> RETENTION = add(Setting.duration("advanced.healing.retention",
 			Duration.ofHours(24), Duration.ofMinutes(1), Duration.ofDays(20)));
 
 	/**
-	 * Maximum age of the readings of shared gauges, unless the caller asks for another
-	 * one.
+	 * Maximum age of a reading of a shared gauge. It applies when the caller does not
+	 * pass a maximum age.
 	 */
 	public static final Setting<Duration> MAX_READING_AGE = add(Setting.duration("advanced.gauges.max-age",
 			Duration.ofSeconds(30), Duration.ofMillis(1), Gauges.LONGEST_MAX_AGE));
 
 	/**
-	 * Maximum number of members in the table, including failed and left ones. A full
-	 * table forgets those first, and then ignores new members.
+	 * Maximum number of entries in the member list, including members that have failed or
+	 * left. When the list is full, the node forgets members that have failed or left. If
+	 * there are none, it ignores new members.
 	 */
 	public static final Setting<Integer> MAX_MEMBERS = add(
 			Setting.number("advanced.limits.max-members", 20_000, 2, 1_000_000));
@@ -246,14 +256,14 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-rumors", 4096, 16, 1_000_000));
 
 	/**
-	 * Maximum number of failed and left members that are remembered.
+	 * Maximum number of members that this node remembers after they have failed or left.
 	 */
 	public static final Setting<Integer> MAX_TOMBSTONES = add(
 			Setting.number("advanced.limits.max-tombstones", 10_000, 1, 1_000_000));
 
 	/**
-	 * Maximum encoded size of this node's own labels. The entries of the library do not
-	 * count.
+	 * Maximum encoded size of the labels in gossip.node.metadata. Entries that the
+	 * library adds do not count.
 	 */
 	public static final Setting<Integer> MAX_METADATA_SIZE = add(
 			Setting.size("advanced.limits.max-metadata-size", 4096, 0, 6144));
@@ -267,7 +277,8 @@ public final class AdvancedSettings {
 
 	/**
 	 * Maximum number of corrections sent per second. A correction tells a member that
-	 * this node sees it as suspected, failed or left, so that it can refute this.
+	 * this node considers it suspected, failed or left, so that the member can answer
+	 * that it is alive.
 	 */
 	public static final Setting<Integer> MAX_CORRECTIONS_PER_SECOND = add(
 			Setting.number("advanced.limits.max-corrections-per-second", 100, 1, 100_000));
@@ -280,8 +291,9 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-queued-events", 10_000, 16, 10_000_000));
 
 	/**
-	 * Maximum number of cluster values that this node writes per second, and of messages
-	 * that it gossips per second in a cluster of more than 65 members.
+	 * Maximum number of cluster values that this node writes per second. In a cluster of
+	 * more than 65 members, it is also the maximum number of messages that this node
+	 * gossips per second.
 	 */
 	public static final Setting<Integer> MAX_BROADCASTS_PER_SECOND = add(
 			Setting.number("advanced.limits.max-broadcasts-per-second", 20, 1, 10_000));
@@ -293,9 +305,10 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-queued-broadcasts", 256, 4, 4096));
 
 	/**
-	 * Number of messages sent to this member alone that may wait for the slow listeners
-	 * of one topic before their senders wait. While the listeners also work off published
-	 * messages, more are accepted, up to 16 MB with 100 bytes extra for each.
+	 * Number of direct messages (those sent to this member alone) that may wait for the
+	 * slow listeners of one topic. When the queue is full, the senders must wait. While
+	 * the listeners are also busy with published messages, the queue accepts more direct
+	 * messages, up to 16 MB. Each message counts as its size plus 100 bytes.
 	 */
 	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
 			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));
