@@ -34,6 +34,9 @@ class SystemdServiceIT {
 
 	private static final String SERVICE = "--SYSTEMD_EXEC_PID=" + ProcessHandle.current().pid();
 
+	/** Overrides the value {@code none}, which the build sets for all tests. */
+	private static final String NO_PLATFORM_SET = "--spring.main.cloud-platform=";
+
 	private static final String KEY = "--gossip.security.key=" + TestKeys.KEY;
 
 	private static final String FILE = "--gossip.values.store=file";
@@ -48,7 +51,8 @@ class SystemdServiceIT {
 	}
 
 	private static ChildProcess.Command process(String script) {
-		return ChildProcess.java(Orders.class.getName(), "--gossip.transport.port=0").through("sh", "-c", script, "sh");
+		return ChildProcess.java(Orders.class.getName(), NO_PLATFORM_SET, "--gossip.transport.port=0")
+			.through("sh", "-c", script, "sh");
 	}
 
 	private static void saveAFlag() {
@@ -59,7 +63,7 @@ class SystemdServiceIT {
 
 	@Test
 	void aServiceWithAJobAndNoSeedsIsRefusedWithARemedyForEachSetUp(CapturedOutput output) {
-		assertThatException().isThrownBy(() -> run(SERVICE));
+		assertThatException().isThrownBy(() -> run(SERVICE, NO_PLATFORM_SET));
 		assertThat(output)
 			.contains("APPLICATION FAILED TO START", "gossip.seeds", "gossip.enabled=false",
 					"whole cluster runs on this machine", "spring.main.cloud-platform=none")
@@ -69,7 +73,7 @@ class SystemdServiceIT {
 	@Test
 	void aSoleInstanceThatTurnsGossipOffKeepsItsFlagsAndRunsItsJob() {
 		saveAFlag();
-		try (ConfigurableApplicationContext service = run(SERVICE, FILE, "--gossip.enabled=false")) {
+		try (ConfigurableApplicationContext service = run(SERVICE, NO_PLATFORM_SET, FILE, "--gossip.enabled=false")) {
 			assertThat(service.getBean(ClusterValues.class).get("sms")).contains("off");
 			TestNode.await("the job", () -> service.getBean(Orders.class).hasRun);
 		}
@@ -92,7 +96,7 @@ class SystemdServiceIT {
 	@Test
 	void aServiceAcceptsChangesOfFlagsInItsHomeWithoutAWarning() throws IOException {
 		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "optional:127.0.0.1:1");
-		try (ConfigurableApplicationContext service = TestNode.web(Orders.class, SERVICE, FILE, KEY,
+		try (ConfigurableApplicationContext service = TestNode.web(Orders.class, SERVICE, NO_PLATFORM_SET, FILE, KEY,
 				"--gossip.seeds=file:" + seeds, "--management.endpoints.web.exposure.include=gossipvalues",
 				"--management.endpoint.gossipvalues.access=unrestricted")) {
 			service.getBean(ClusterValues.class).put("sms", "off");
@@ -118,7 +122,7 @@ class SystemdServiceIT {
 			List<ChildProcess> services = Stream.of("orders", "mail").map((name) -> {
 				ChildProcess service = host.start(
 						ChildProcess
-							.java(Orders.class.getName(), KEY, "--gossip.seeds=" + host.ip(),
+							.java(Orders.class.getName(), NO_PLATFORM_SET, KEY, "--gossip.seeds=" + host.ip(),
 									"--spring.application.name=" + name)
 							.through("sh", "-c", AS_SERVICE, "sh"));
 				service.awaitOutput(Orders.RUNS);
