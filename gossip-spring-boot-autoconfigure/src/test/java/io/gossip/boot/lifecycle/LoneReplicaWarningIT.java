@@ -75,6 +75,7 @@ class LoneReplicaWarningIT {
 	void aServiceOfSystemdIsWatchedButNotAProcessThatInheritsItsVariable(long offset, boolean isWatched) {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
 			.withPropertyValues(TestNode.properties())
+			.withPropertyValues("spring.main.cloud-platform=")
 			.withPropertyValues("SYSTEMD_EXEC_PID=" + (ProcessHandle.current().pid() + offset))
 			.run((context) -> assertThat(isWatched(context)).isEqualTo(isWatched));
 	}
