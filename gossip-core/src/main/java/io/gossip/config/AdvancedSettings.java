@@ -76,18 +76,18 @@ public final class AdvancedSettings {
 			Duration.ofSeconds(3), Duration.ofMillis(10), Duration.ofDays(1)));
 
 	/**
-	 * Maximum bytes per second that this node sends to joining nodes. If the member list
-	 * is larger than this value, the node may send one whole list per second. In a
-	 * cluster of more than 64 members, a single join normally stays far below this limit,
-	 * because many members each send a part of the list at a limited rate.
+	 * Maximum bytes per second that this node sends to joining nodes. As an exception,
+	 * the node may always send one whole member list per second, however large that list
+	 * is. In a cluster of more than 64 members, a single join normally stays far below
+	 * this limit, because many members each send a part of the list at a limited rate.
 	 */
 	public static final Setting<Integer> MAX_SNAPSHOT_TRAFFIC = add(
 			Setting.size("advanced.join.max-snapshot-traffic-per-second", 512 * 1024, 64 * 1024, 1 << 30));
 
 	/**
 	 * Longest wait for the answer to a probe before the node also probes over TCP. Must
-	 * be at most half of the probe interval. With the preset wan, the default is half of
-	 * the probe interval. With the other presets, that default is limited to 500ms.
+	 * be at most half of the probe interval. The default is half of the probe interval,
+	 * but at most 500ms. With the preset wan, the limit of 500ms does not apply.
 	 */
 	public static final Setting<Duration> PROBE_TIMEOUT = add(
 			Setting.duration("advanced.failure-detection.probe-timeout", null, Duration.ofMillis(1), Duration.ofDays(1))
@@ -100,10 +100,9 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.indirect-probes", 3, 0, 16));
 
 	/**
-	 * Factor by which the suspicion timeout grows if other members do not confirm the
-	 * suspicion. That timeout is the time that a suspected member has to show that it is
-	 * alive. It is calculated from the gossip interval, the probe timeout and the size of
-	 * the cluster.
+	 * Factor by which the node waits longer before it declares a suspected member failed,
+	 * if no other member confirms the suspicion. It is calculated from the gossip
+	 * interval, the probe timeout and the size of the cluster.
 	 */
 	public static final Setting<Integer> MAX_SUSPICION_FACTOR = add(
 			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
@@ -125,8 +124,10 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.max-local-health", 8, 0, 32));
 
 	/**
-	 * Maximum time that this node waits for a member that has announced a pause. With 0,
-	 * the node ignores such announcements.
+	 * Maximum time that this node waits for a member that has announced a pause, which a
+	 * member does with GossipNode.announcePause or before a heap dump. The setting does
+	 * not shorten the tolerated-pause of that member. With 0, the node ignores such
+	 * announcements.
 	 */
 	public static final Setting<Duration> MAX_ANNOUNCED_PAUSE = add(
 			Setting.duration("advanced.failure-detection.max-announced-pause", Duration.ofMinutes(1), Duration.ZERO,
@@ -306,9 +307,10 @@ public final class AdvancedSettings {
 
 	/**
 	 * Number of direct messages (those sent to this member alone) that may wait for the
-	 * slow listeners of one topic. When the queue is full, the senders must wait. While
-	 * the listeners are also busy with published messages, the queue accepts more direct
-	 * messages, up to 16 MB. Each message counts as its size plus 100 bytes.
+	 * slow listeners of one topic. Beyond that number, the senders must wait. A different
+	 * limit applies while the listeners also have published messages to process. The
+	 * direct messages may then take up to 16 MB. Each message counts as its size plus 100
+	 * bytes.
 	 */
 	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
 			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));

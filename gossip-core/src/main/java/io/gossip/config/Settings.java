@@ -62,9 +62,9 @@ public final class Settings {
 	/**
 	 * Directory for data that must survive a restart. Several instances may use the same
 	 * directory. It holds the cluster values (feature flags), and the time of the last
-	 * run of each job that runs at most every five minutes. If the node has a name, the
-	 * directory also holds the last run of every other job, the revocation list, and the
-	 * version numbers of the node's entry in the member list.
+	 * run of each job whose runs are at least five minutes apart. If the node has a name,
+	 * the directory also holds the last runs of more frequent jobs, the revocation list,
+	 * and the version numbers of the node's entry in the member list.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
@@ -226,9 +226,9 @@ public final class Settings {
 
 	/**
 	 * Number of instances of the same service that an instance must reach before it runs
-	 * singleton jobs or owns shard keys. The instance counts itself. To keep both sides
-	 * of a network partition from doing the same work (split brain), set it to more than
-	 * half of the largest number of instances that ever run at once.
+	 * singleton jobs or owns shard keys. The instance counts itself. A quorum prevents
+	 * split brain, in which both sides of a network partition do the same work. For that,
+	 * count the most instances that ever run at once, and choose more than half of them.
 	 */
 	public static final Setting<Integer> QUORUM = add(Setting.number("ownership.quorum", 1, 1, 1000));
 
