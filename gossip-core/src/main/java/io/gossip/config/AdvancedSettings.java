@@ -101,8 +101,9 @@ public final class AdvancedSettings {
 
 	/**
 	 * Factor by which the node waits longer before it declares a suspected member failed,
-	 * if no other member confirms the suspicion. It is calculated from the gossip
-	 * interval, the probe timeout and the size of the cluster.
+	 * if no other member confirms the suspicion. The factor multiplies the short
+	 * suspicion timeout, which is calculated from the gossip interval, the probe timeout
+	 * and the size of the cluster.
 	 */
 	public static final Setting<Integer> MAX_SUSPICION_FACTOR = add(
 			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
@@ -110,7 +111,8 @@ public final class AdvancedSettings {
 	/**
 	 * Number of other members that must confirm a suspicion before the short suspicion
 	 * timeout applies. Until then, the timeout is multiplied by max-suspicion-factor.
-	 * With 0, the short timeout always applies, as in plain SWIM.
+	 * With 0, the short timeout always applies, as in plain SWIM. A small cluster needs
+	 * fewer confirmations, and a cluster of up to three members needs none.
 	 */
 	public static final Setting<Integer> SUSPICION_CONFIRMATIONS = add(
 			Setting.number("advanced.failure-detection.suspicion-confirmations", 1, 0, 8));
@@ -124,10 +126,10 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.max-local-health", 8, 0, 32));
 
 	/**
-	 * Maximum time that this node waits for a member that has announced a pause, which a
-	 * member does with GossipNode.announcePause or before a heap dump. The setting does
-	 * not shorten the tolerated-pause of that member. With 0, the node ignores such
-	 * announcements.
+	 * Maximum time that this node waits for a member that has announced a pause. A member
+	 * does that with GossipNode.announcePause, and before Actuator takes a heap dump. The
+	 * setting does not shorten the tolerated-pause of that member. With 0, the node
+	 * ignores such announcements.
 	 */
 	public static final Setting<Duration> MAX_ANNOUNCED_PAUSE = add(
 			Setting.duration("advanced.failure-detection.max-announced-pause", Duration.ofMinutes(1), Duration.ZERO,

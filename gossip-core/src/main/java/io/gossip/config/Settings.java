@@ -62,9 +62,10 @@ public final class Settings {
 	/**
 	 * Directory for data that must survive a restart. Several instances may use the same
 	 * directory. It holds the cluster values (feature flags), and the time of the last
-	 * run of each job whose runs are at least five minutes apart. If the node has a name,
-	 * the directory also holds the last runs of more frequent jobs, the revocation list,
-	 * and the version numbers of the node's entry in the member list.
+	 * run of each job whose runs are at least five minutes apart. It holds neither if
+	 * gossip.values.store is 'memory'. If the node has a name, the directory always holds
+	 * the last runs of all jobs, the revocation list, and the version numbers of the
+	 * node's entry in the member list.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
@@ -80,7 +81,8 @@ public final class Settings {
 	/**
 	 * IP address or name of this host to listen on, and to open connections from. The
 	 * default is 0.0.0.0 if the node has an encryption key or certificates, or if
-	 * gossip.security.allow-unencrypted is true. Otherwise, it is 127.0.0.1.
+	 * gossip.security.allow-unencrypted is true. Otherwise, it is 127.0.0.1. With the
+	 * preset local, the default is always 127.0.0.1.
 	 */
 	public static final Setting<String> BIND_ADDRESS = add(Setting.text("transport.bind-address", null, 1, 255)
 		.derived((config) -> config.isProtectedMode() ? "127.0.0.1" : "0.0.0.0"));
@@ -219,16 +221,17 @@ public final class Settings {
 	/**
 	 * How long an instance waits before it takes over a job or shard key from an instance
 	 * that has failed or is unreachable. It waits because that instance cannot confirm
-	 * that it has stopped working.
+	 * that it has stopped working. If gossip.ownership.quorum is above 1, the wait is
+	 * three probe intervals longer.
 	 */
 	public static final Setting<Duration> SETTLING_TIME = add(
 			Setting.duration("ownership.settling-time", Duration.ofSeconds(5), Duration.ZERO, Duration.ofHours(1)));
 
 	/**
 	 * Number of instances of the same service that an instance must reach before it runs
-	 * singleton jobs or owns shard keys. The instance counts itself. A quorum prevents
-	 * split brain, in which both sides of a network partition do the same work. For that,
-	 * count the most instances that ever run at once, and choose more than half of them.
+	 * singleton jobs or owns shard keys. The instance counts itself. In a split brain,
+	 * both sides of a network partition do the same work. To prevent that, count the most
+	 * instances that ever run at once, and choose more than half of them.
 	 */
 	public static final Setting<Integer> QUORUM = add(Setting.number("ownership.quorum", 1, 1, 1000));
 
