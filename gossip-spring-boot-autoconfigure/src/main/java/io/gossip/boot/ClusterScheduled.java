@@ -46,10 +46,15 @@ public @interface ClusterScheduled {
 	String cron() default "";
 
 	/**
-	 * The time zone of {@link #cron}, such as {@code Europe/Berlin}. The default is that
-	 * of the JVM, which must then be the same on all instances. When the clocks change,
-	 * an expression that names its hours and fires once in each follows the wall clock: a
-	 * skipped time runs when the clocks jump, and a repeated one runs once.
+	 * The time zone of {@link #cron}, such as {@code Europe/Berlin}. The default is the
+	 * JVM's time zone, which must then be the same on all instances.
+	 *
+	 * <p>
+	 * Daylight saving time skips or repeats an hour. Suppose that a job runs once in some
+	 * hours of the day and never in the others, such as {@code 0 30 2 * * *}. If its time
+	 * is skipped, the job runs when the clocks jump. If its time is repeated, the job
+	 * runs only the first time. With any other expression, the job does not run in a
+	 * skipped hour, and runs both times in a repeated hour.
 	 */
 	String zone() default "";
 
@@ -76,8 +81,9 @@ public @interface ClusterScheduled {
 	String fixedDelayString() default "";
 
 	/**
-	 * How long after joining the cluster this instance leaves the job to the others, in
-	 * {@link #timeUnit}. It needs a fixed rate or a fixed delay.
+	 * How long this instance waits after joining the cluster before it may run the job,
+	 * in {@link #timeUnit}. Other instances can run the job in the meantime. It needs a
+	 * fixed rate or a fixed delay, and cannot be combined with {@link #cron}.
 	 */
 	long initialDelay() default -1;
 

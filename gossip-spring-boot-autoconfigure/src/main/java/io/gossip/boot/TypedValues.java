@@ -43,8 +43,11 @@ public interface TypedValues {
 	 * of the cluster, or the join timeout has passed.
 	 * @param prefix the prefix in kebab case, such as {@code checkout}
 	 * @param type a record
-	 * @return a thread-safe supplier of the latest valid settings. Until it has once
-	 * returned them, it waits and throws like a read of {@link ClusterValues}.
+	 * @return a thread-safe supplier of the latest valid settings. Until one call has
+	 * succeeded, a call starts the node if necessary, and blocks until the first attempt
+	 * to join is over. With the store {@code jdbc}, it also waits for the values, and
+	 * throws an {@link IllegalStateException} if they have not arrived within the join
+	 * timeout. {@link ClusterValues} has the details.
 	 * @throws IllegalArgumentException if the prefix is invalid, or the type is not a
 	 * record
 	 * @throws BindException if the application's own properties are invalid even without

@@ -7,8 +7,19 @@ import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speaks for jobs, shared caches and ownership. It asks the node, because an application
- * can use them without a bean, or in a child context.
+ * Tells the startup checks whether the application uses jobs, cache invalidation or
+ * ownership, which go wrong if an instance cannot reach the other instances. The checks
+ * ask two questions:
+ * <ul>
+ * <li>What would go wrong if this instance had no seed on another host? Each of the three
+ * features has an answer, which makes startup fail in a container.
+ * <li>Must startup fail if a seed refuses this instance, even though it has no encryption
+ * key? It must if there are jobs or caches with invalidation.
+ * </ul>
+ *
+ * <p>
+ * This record has no state. It asks the node each time and does not look for beans,
+ * because an application can use these features without a bean, or in a child context.
  */
 record BuiltInFeatures(GossipNode node) implements NodeParticipant {
 

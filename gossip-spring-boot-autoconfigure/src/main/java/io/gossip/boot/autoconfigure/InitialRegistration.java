@@ -8,9 +8,15 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.core.env.Environment;
 
 /**
- * Hides an instance that must not register itself. It is not part of discovery, because
- * others can call an instance that does not use that. It is a participant, so that the
- * node cannot join before it is hidden.
+ * Hides this instance from service discovery if Spring Cloud's automatic registration is
+ * turned off. It has no state, and acts once, when the bean is initialized: it marks the
+ * member as {@link ServiceMetadata#UNREGISTERED}, so that callers leave it out.
+ *
+ * <p>
+ * It is not part of the discovery auto-configuration, because other instances can call
+ * this one even if it does not use discovery itself. It implements {@link
+ * NodeParticipant} only because such beans are created before the node joins, so that the
+ * instance is hidden from the beginning.
  */
 record InitialRegistration(GossipNode node, Environment environment) implements NodeParticipant, InitializingBean {
 

@@ -8,12 +8,30 @@ import io.gossip.NodePhase;
 import io.gossip.node.GossipNode;
 
 /**
- * Limits the harm while a node that is broken, rejected or has left neither gets nor
- * sends invalidations. Any thread may call the methods.
+ * Keeps the entries of one cache short-lived while the node is outside the cluster, where
+ * it neither receives nor sends invalidations. Any thread may call the methods.
+ *
+ * <p>
+ * The state follows from the node's phase, and from whether the cache has seen a join:
+ * <ul>
+ * <li><b>Starting:</b> the node is still on its way to its first join. The cache works as
+ * usual.
+ * <li><b>Joined:</b> the node is in the cluster. The cache works as usual.
+ * <li><b>Detached:</b> the node has joined before and is not joined now, or its phase is
+ * {@code CONFLICT}, {@code BROKEN} or {@code LEFT}. A read first clears the local cache,
+ * at most once a second, so that it finds no entry much older than that. An invalidation
+ * that cannot be sent raises a warning, which the next join withdraws.
+ * </ul>
+ *
+ * <p>
+ * The node never counts as detached while the application context is closing.
  */
 final class Detachment {
 
-	/** Without any caching, the readers of a popular key would queue for its loads. */
+	/**
+	 * The time between two clears while the node is detached. It is not zero, because the
+	 * readers of a popular key would then queue for its loads.
+	 */
 	private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final GossipNode node;
@@ -37,6 +55,7 @@ final class Detachment {
 		return this.hasJoined;
 	}
 
+	/** Records a join, and withdraws the warning about unsent invalidations. */
 	void onJoined() {
 		this.hasJoined = true;
 		this.node.services().warn("cache evictions " + this.cache, null);
@@ -48,7 +67,10 @@ final class Detachment {
 				|| phase == NodePhase.LEFT) && !this.isClosing.getAsBoolean();
 	}
 
-	/** Returns whether a reader has to empty the cache first. */
+	/**
+	 * Returns whether the caller must clear the cache before it reads. While the node is
+	 * detached, this is true for at most one caller each second.
+	 */
 	boolean claimEmptying() {
 		if (!isDetached()) {
 			return false;
@@ -58,6 +80,7 @@ final class Detachment {
 		return nowNanos - lastNanos >= MAX_AGE_NANOS && this.emptiedNanos.compareAndSet(lastNanos, nowNanos);
 	}
 
+	/** Warns that an invalidation could not be sent, if the node is detached. */
 	void onUnsent() {
 		if (isDetached()) {
 			this.node.services()

@@ -14,7 +14,10 @@ import org.springframework.cache.Cache;
  */
 final class DirectPuts {
 
-	/** The loader after a direct asynchronous miss, whose value any thread may put. */
+	/**
+	 * Takes the place of a thread as the owner of a load in {@link Loads}, after an
+	 * asynchronous read without an annotation has missed. Any thread may put the value.
+	 */
 	private static final Object ANY_THREAD = new Object();
 
 	private final CacheWrites writes;

@@ -13,26 +13,48 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the loads of one cache that are under way, so that an invalidation can make
- * their results obsolete. Any thread may call the methods, which never block for long.
+ * Tracks the running loads of one cache, so that none of them leaves an outdated value
+ * behind. A <em>load</em> lasts from a cache miss to the put of the value that the
+ * application has fetched. Its <em>loader</em> identifies who will put that value. Any
+ * thread may call the methods, which never block for long.
  *
  * <p>
- * An obsolete load removes its key only if it may have stored a value itself. Otherwise
- * it would remove a newer value and cause more loads, so that an overload could not end.
+ * A load begins valid. It becomes <em>obsolete</em>, and never valid again, when its key
+ * is invalidated, when another put overtakes it, or when this class stops tracking it.
+ * What {@link LocalEntries} does at the end of a load depends on its state:
+ * <ul>
+ * <li><b>Valid:</b> its result is stored.
+ * <li><b>Obsolete, and has stored nothing:</b> its result is dropped. The key is not
+ * removed, because that would evict a newer value and cause more loads, so that an
+ * overload could not end.
+ * <li><b>Obsolete, and may have stored:</b> the key is removed. This is assumed whenever
+ * the puts of a load cannot be observed, for example after a change of threads.
+ * </ul>
+ *
+ * <p>
+ * A load <em>leaks</em> if its thread puts the key before the load has its result, as a
+ * nested call does. If it then ends obsolete, other loads of the key may have read that
+ * outdated value, so they become obsolete too. They are <em>spoiled</em>. A load that is
+ * obsolete only for that reason spoils no others, because otherwise the loads of a key
+ * might never be valid again.
  *
  * <p>
  * The application may change a key while it loads the value, for example by sorting a
- * list. A load is therefore kept under the hash code that its key had at the beginning.
+ * list. A load is therefore kept under the hash code that its key had at the beginning,
+ * and an invalidation affects all loads with that hash code.
  */
 final class Loads {
 
 	/**
-	 * A load that fails or is not cached never ends, so the oldest is forgotten at this
-	 * limit.
+	 * The number of loads above which the oldest is abandoned. A limit is needed because
+	 * a load that fails, or whose result is not cached, never ends.
 	 */
 	static final int MAX_LOADS = 20_000;
 
-	/** A prime, so that all bits of a hash code count. */
+	/**
+	 * The number of groups, or stripes, into which keys are divided by hash code. It is a
+	 * prime, so that all bits of a hash code count.
+	 */
 	private static final int STRIPES = 4093;
 
 	private static final ThreadLocal<Object> THREAD = ThreadLocal.withInitial(Object::new);
@@ -41,7 +63,7 @@ final class Loads {
 
 	private final Map<Integer, Set<Load>> loadsByHash = new HashMap<>();
 
-	/** The version at the last invalidation of any key with a certain hash. */
+	/** For each stripe, the {@link #version()} at the last invalidation of a key. */
 	private final long[] stripes = new long[STRIPES];
 
 	private final LongSupplier clock;
@@ -65,8 +87,8 @@ final class Loads {
 	}
 
 	/**
-	 * Records that a load begins.
-	 * @param loader identifies who will put the value
+	 * Records that a load begins, and abandons an earlier one of the same loader and key.
+	 * @param loader identifies who will put the value, such as a thread or a call
 	 */
 	synchronized Load begin(Object loader, Object key) {
 		Load load = new Load(new Id(loader, key, key.hashCode()));
@@ -81,8 +103,8 @@ final class Loads {
 	}
 
 	/**
-	 * Like {@link #begin}, for a load whose puts {@link #recordPut} cannot follow,
-	 * because it changes threads or the cache stores its value.
+	 * Like {@link #begin}, for a load whose puts cannot be observed, because it changes
+	 * threads or the cache stores its value. It counts as having stored from the start.
 	 */
 	synchronized Load beginAsStored(Object loader, Object key) {
 		Load load = begin(loader, key);
@@ -91,9 +113,7 @@ final class Loads {
 		return load;
 	}
 
-	/**
-	 * Returns a load that ends by itself, for one of several that share the given one.
-	 */
+	/** Gives one of the readers that share a load a copy, which it can end by itself. */
 	synchronized Load split(Load shared) {
 		Load load = beginAsStored(new Object(), shared.id.key);
 		load.isObsolete = shared.isObsolete;
@@ -105,6 +125,11 @@ final class Loads {
 	 * @param own the load whose result it is, which is left alone, or null
 	 */
 	@SuppressWarnings("ReferenceEquality")
+	/**
+	 * Records that this thread puts a key. The value may come from any running load of
+	 * that key which the thread has begun, so each of them may have stored.
+	 * @param own the load whose result is put, which is left alone, or null
+	 */
 	synchronized void recordPut(Object key, @Nullable Load own) {
 		Object thread = currentThread();
 		for (Load load : ofHash(key.hashCode())) {
@@ -119,11 +144,7 @@ final class Loads {
 		return this.loadsByHash.getOrDefault(hash, Set.of());
 	}
 
-	/**
-	 * Makes the loads obsolete that may have read or inherited what an obsolete one has
-	 * put before its end. They do not pass that on, or the loads of a key might never be
-	 * valid.
-	 */
+	/** Spoils the valid loads that may have read what an obsolete load has leaked. */
 	synchronized void spoilOthers(Load leaked) {
 		ofHash(leaked.id.hash).stream().filter((load) -> !load.isObsolete).forEach((load) -> {
 			markObsolete(load);
@@ -132,8 +153,10 @@ final class Loads {
 	}
 
 	/**
-	 * Records that the query of a load has returned.
-	 * @return when it became obsolete, if it is and has run beside another of its key
+	 * Records that a load has its result.
+	 * @return for the {@link OverloadMonitor}, when the load was first invalidated or
+	 * spoiled. It is empty if neither has happened, or if no other recent load of its key
+	 * is still running.
 	 */
 	OptionalLong onReturn(Load load) {
 		load.hasReturned = true;
@@ -154,7 +177,7 @@ final class Loads {
 		return this.loads.get(new Id(loader, key, key.hashCode()));
 	}
 
-	/** Ends the load of a loader, if there is one. */
+	/** Abandons the load of a loader and key, if there is one. */
 	synchronized void forget(Object loader, Object key) {
 		Load load = find(loader, key);
 		if (load != null) {
@@ -162,7 +185,10 @@ final class Loads {
 		}
 	}
 
-	/** Stops following a load, which will therefore miss invalidations and puts. */
+	/**
+	 * Stops tracking a load. It will miss invalidations and puts from now on, so it
+	 * counts as obsolete and as having stored.
+	 */
 	private void abandon(Load load) {
 		load.isObsolete = true;
 		load.mayHaveStored = true;
@@ -171,7 +197,7 @@ final class Loads {
 
 	/**
 	 * Ends a load.
-	 * @return whether what the cache now has for its key may stay
+	 * @return false if the caller must remove the key from the cache
 	 */
 	synchronized boolean end(Load load) {
 		this.loads.remove(load.id, load);
@@ -197,8 +223,8 @@ final class Loads {
 	/**
 	 * Records that this thread puts a changed value, which makes the running loads of the
 	 * key obsolete.
-	 * @param version the version when the change began
-	 * @return tells whether somebody else has changed the key as well, up to its call
+	 * @param version the {@link #version()} when the change began
+	 * @return a check of whether anybody else may have invalidated the key since then
 	 */
 	synchronized BooleanSupplier recordChange(Object key, long version) {
 		boolean isContested = isInvalidatedSince(version, key);
@@ -235,7 +261,10 @@ final class Loads {
 		load.isObsolete = true;
 	}
 
-	/** Returns true if a key has been invalidated since a version, and rarely if not. */
+	/**
+	 * Returns whether a key may have been invalidated since a version. Keys share
+	 * stripes, so true is occasionally a false alarm.
+	 */
 	synchronized boolean isInvalidatedSince(long version, Object key) {
 		return isClearedSince(version) || this.stripes[stripeOf(key)] > version;
 	}
@@ -263,7 +292,7 @@ final class Loads {
 
 	static final class Load {
 
-		/** When the direct miss occurred that has begun this load. */
+		/** The time of the miss, if a read without an annotation began this load. */
 		volatile long missedNanos;
 
 		private final Id id;
@@ -274,7 +303,7 @@ final class Loads {
 
 		private volatile boolean mayHaveStored;
 
-		/** Whether all puts of its thread are made by the load itself. */
+		/** False if its puts cannot be observed, so that it never counts as leaking. */
 		private boolean isFollowed = true;
 
 		/** Whether its thread has put the key before the load has returned. */
@@ -283,11 +312,13 @@ final class Loads {
 		/** Whether it is obsolete only because another one has leaked. */
 		private volatile boolean isSpoiled;
 
+		/** Whether the load has its result. The put may still wait for a commit. */
 		private volatile boolean hasReturned;
 
 		/** Whether {@link #obsoleteNanos} is set. */
 		private volatile boolean isTimed;
 
+		/** When the load was first invalidated or spoiled. */
 		private long obsoleteNanos;
 
 		private Load(Id id) {

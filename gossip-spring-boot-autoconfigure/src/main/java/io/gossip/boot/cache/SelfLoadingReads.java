@@ -13,16 +13,33 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * The reads in which the cache stores a value itself, as it does with a
- * {@code CacheLoader} or a future. A clear skips such a load while it is under way.
+ * Removes the outdated values that a cache has stored by itself. In a <em>self-loading
+ * read</em>, the cache stores the value without a put that we could drop, as it does with
+ * a {@code CacheLoader} or a future. The cache's own {@code clear()} can miss an entry
+ * that is still loading, so a value from before the clear would stay. The reader
+ * therefore removes that value afterwards:
+ * <ul>
+ * <li>A read that passes a loader ({@link #get} and {@link #retrieve}) is tracked in
+ * {@link Loads}. Its key is removed if the load is obsolete when it ends.
+ * <li>A plain lookup does not show whether the cache has loaded. Its key is removed if it
+ * has found a value and a clear has begun meanwhile ({@link #onHitAfterClear}).
+ * </ul>
+ *
+ * <p>
+ * The only state is the <em>claims</em>, which keep the plain lookups in a Caffeine cache
+ * with a loader from removing one entry again and again. After each clear, an entry is
+ * unclaimed. The first reader that has overlapped the clear claims the entry and removes
+ * it, and the other readers leave the removal to that one. Any thread may call the
+ * methods.
  */
 final class SelfLoadingReads {
 
 	private final LocalEntries entries;
 
-	/** Has at most one entry for each read that was under way at the last clear. */
+	/** The claims, at most one for each read that was running at the last clear. */
 	private final Map<Entry, Claim> claims = new HashMap<>();
 
+	/** The version of the clear to which the claims belong. */
 	private long clearedVersion;
 
 	SelfLoadingReads(LocalEntries entries) {
@@ -31,6 +48,10 @@ final class SelfLoadingReads {
 
 	/** Follows a plain read that has found a value, and has overlapped a clear. */
 	@SuppressWarnings("ReferenceEquality")
+	/**
+	 * Removes the key of a plain lookup that has found a value while the cache was being
+	 * cleared, unless another reader has claimed that removal.
+	 */
 	void onHitAfterClear(Cache cache, Object key) {
 		Provider provider = Provider.of(cache);
 		if (!provider.hasLoader() || !provider.isPlainCaffeine()) {
@@ -67,7 +88,11 @@ final class SelfLoadingReads {
 		return this.claims.computeIfAbsent(entry, (absent) -> own);
 	}
 
-	/** A plain lookup would call the cache's own loader instead of the given one. */
+	/**
+	 * Reads a key from a cache that has a {@code CacheLoader}, and tracks the load. The
+	 * given loader is passed to the cache, because a plain lookup would call the cache's
+	 * own loader instead.
+	 */
 	<T> @Nullable T get(Cache cache, Provider provider, Object key, Callable<T> loader) {
 		AtomicReference<Loads.@Nullable Load> begun = new AtomicReference<>();
 		try {
@@ -86,6 +111,7 @@ final class SelfLoadingReads {
 		}
 	}
 
+	/** Reads a key asynchronously, and tracks the load if the cache begins one. */
 	<T> CompletableFuture<T> retrieve(Cache cache, Object key, Supplier<CompletableFuture<T>> loader) {
 		AtomicReference<Loads.@Nullable Load> begun = new AtomicReference<>();
 		CompletableFuture<T> value = cache.retrieve(key, () -> {

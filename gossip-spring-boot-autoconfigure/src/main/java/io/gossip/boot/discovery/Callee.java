@@ -8,8 +8,32 @@ import java.util.concurrent.TimeUnit;
 import io.gossip.Member;
 
 /**
- * The calls of this application to one process: how long they usually take, and what has
- * happened since its last answer. The lock of the {@link OutlierDetector} guards it.
+ * Tracks the calls of this application to one process of a member, and decides whether
+ * the member is <em>ejected</em>, which means that the load balancer should avoid it. A
+ * call <em>fails</em> if it ends without an answer. Calls <em>hang</em> if they have
+ * stayed unanswered far longer than usual, while another instance of the service answers.
+ * The lock of the {@link OutlierDetector} guards this class.
+ *
+ * <p>
+ * The states are:
+ * <ul>
+ * <li><b>Normal:</b> fewer than three calls have failed since the last answer. The third
+ * failure ejects the member, and so do calls that hang.
+ * <li><b>Ejected, pausing:</b> the member should get no calls until a backoff is over,
+ * which is one second at first.
+ * <li><b>Ejected, trial due:</b> the backoff is over. The next call is a <em>trial</em>,
+ * and its start begins another pause. A trial that fails, or has not ended when the next
+ * one starts, doubles the backoff, up to ten seconds.
+ * </ul>
+ *
+ * <p>
+ * An answer to any call makes the member normal again. So does the end of a freeze, such
+ * as a long GC pause, if all failures came after the freeze began. Time alone never ends
+ * an ejection, but it is no longer reported two minutes after the last failure.
+ *
+ * <p>
+ * This class also limits how often failed calls cause a probe, and holds the data of the
+ * pings that {@link FreezeDetector} sends.
  */
 final class Callee {
 
@@ -39,10 +63,13 @@ final class Callee {
 	 */
 	private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-	/** A member that had crashed would have been declared failed within this time. */
+	/**
+	 * How long calls must keep failing before there is a warning. A member that had
+	 * crashed would have been declared failed within this time.
+	 */
 	static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-	/** Without further calls, those that went unanswered say nothing after this time. */
+	/** How long unanswered calls count as evidence if no further calls follow. */
 	private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
 	/**
@@ -78,6 +105,7 @@ final class Callee {
 	/** When the first few calls since the last answer began. */
 	private final long[] waitingNanos = new long[SAMPLE];
 
+	/** The number of calls begun since the last answer, up to {@link #SAMPLE}. */
 	private int waiting;
 
 	/** The number of failed calls since the last answer. */
@@ -101,7 +129,10 @@ final class Callee {
 		this.probedNanos = nowNanos - PROBE_NANOS;
 	}
 
-	/** Returns whether the call tries an ejected member, which begins another backoff. */
+	/**
+	 * Records the start of a call.
+	 * @return whether the call is a trial, which begins another backoff
+	 */
 	boolean onStart(long nowNanos, Object call) {
 		this.startNanos.put(System.identityHashCode(call), nowNanos);
 		if (this.startNanos.size() > MAX_TIMED_CALLS) {
@@ -123,7 +154,10 @@ final class Callee {
 		return true;
 	}
 
-	/** Returns whether the member was ejected. */
+	/**
+	 * Records an answer, which ends an ejection.
+	 * @return whether the member was ejected
+	 */
 	boolean onAnswer(long nowNanos, Object call) {
 		Long sinceNanos = this.startNanos.remove(System.identityHashCode(call));
 		if (sinceNanos != null) {
@@ -136,13 +170,19 @@ final class Callee {
 		return wasEjected;
 	}
 
-	/** Returns whether a backoff begins. */
+	/**
+	 * Records a failed call.
+	 * @return whether a backoff begins
+	 */
 	boolean onFailure(long nowNanos, Object call) {
 		this.startNanos.remove(System.identityHashCode(call));
 		return countFailure(nowNanos);
 	}
 
-	/** Returns whether a failure other than a refusal causes a probe, and notes that. */
+	/**
+	 * Returns whether a failed call should cause a probe now, and if so, records the
+	 * time. A refused connection always causes a probe, without this check.
+	 */
 	boolean isProbeDue(long nowNanos) {
 		boolean isDue = nowNanos - this.probedNanos >= PROBE_NANOS;
 		this.probedNanos = isDue ? nowNanos : this.probedNanos;
@@ -172,7 +212,10 @@ final class Callee {
 		this.backoffNanos = MIN_BACKOFF_NANOS;
 	}
 
-	/** A freeze explains the unanswered calls, unless there were some before it. */
+	/**
+	 * Forgets the unanswered and the failed calls when a freeze has ended, because the
+	 * freeze explains them. Each count is kept if it began before the freeze.
+	 */
 	void onResumed(long frozenNanos) {
 		if (this.waitingNanos[0] - frozenNanos >= 0) {
 			this.waiting = 0;
@@ -182,7 +225,11 @@ final class Callee {
 		}
 	}
 
-	/** Calls that were lost during an outage say nothing about the time after it. */
+	/**
+	 * Forgets the waiting calls and stops reporting an ejection, because the member is
+	 * unavailable. Calls that were lost during an outage say nothing about the time after
+	 * it.
+	 */
 	void onUnavailable(long nowNanos) {
 		this.waiting = 0;
 		this.lastFailureNanos = nowNanos - STALE_NANOS;
@@ -196,11 +243,15 @@ final class Callee {
 	}
 
 	/**
-	 * Returns whether the calls that {@link #mayHang} are far slower than usual, although
-	 * another instance of the service has answered a later one. Its latest call and its
-	 * own silence count as usual too, because the median does not show at once that the
-	 * whole service has become slow. A few calls in a row may be long polls by chance, so
-	 * they must be far slower than even the slowest recent call.
+	 * Returns whether this member's calls hang, judged by another instance of the
+	 * service. That instance must have answered a call that began after the first waiting
+	 * one, and the waiting calls must be far slower than usual.
+	 *
+	 * <p>
+	 * The other instance's latest call and current wait count as usual too, because the
+	 * median does not show at once that the whole service has become slow. A few calls in
+	 * a row may be long polls by chance, so they must be far slower than even the slowest
+	 * recent call.
 	 */
 	boolean isHungComparedTo(Callee other, long nowNanos) {
 		long otherNanos = Math.max(other.calls.latest, (other.waiting > 0) ? nowNanos - other.waitingNanos[0] : 0);
