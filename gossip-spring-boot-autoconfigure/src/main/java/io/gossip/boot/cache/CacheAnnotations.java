@@ -95,9 +95,10 @@ final class CacheAnnotations {
 				if (!meant.isEmpty() && this.caches.find(meant) == null
 						&& readings.stream().anyMatch(meant::equalsIgnoreCase)) {
 					throw new InvalidSettingException("cache.names", "'" + listed + "'",
-							"is used by no annotation, while the cache '" + meant
-									+ "' is changed but not shared. Write the names in their exact letter case,"
-									+ " without quotes, and separated by commas");
+							"is used by no annotation, and looks like a misspelling of '" + meant
+									+ "'. That cache is changed but not shared, so other instances would keep stale"
+									+ " entries. Write the names in their exact letter case. Separate them with"
+									+ " commas, and use no quotes");
 				}
 			}
 		}
@@ -142,8 +143,8 @@ final class CacheAnnotations {
 			if (isUnsent && this.caches.find(cache) != null) {
 				throw CacheSetupCheck.unshareable(cache,
 						"JCache's @" + annotation + " on " + ClassUtils.getQualifiedMethodName(method)
-								+ " would not always be sent. Use Spring's annotations, or @CacheRemove with a"
-								+ " CacheManager bean");
+								+ " would not always evict the entry on the other instances. Use Spring's cache"
+								+ " annotations. Alternatively, use JCache's @CacheRemove with a CacheManager bean");
 			}
 		}
 	}
@@ -166,8 +167,9 @@ final class CacheAnnotations {
 				.orElse(null);
 			String where = ClassUtils.getQualifiedMethodName(method);
 			if (cache != null && operation instanceof CachePutOperation && !(aspect instanceof SharingInterceptor)) {
-				throw CacheSetupCheck.unshareable(cache, "the @CachePut on " + where + " would not be sent by "
-						+ aspect.getClass().getName() + ". Use @CacheEvict, or Spring's own interceptor in proxy mode");
+				throw CacheSetupCheck.unshareable(cache, "the @CachePut on " + where + " is handled by "
+						+ aspect.getClass().getName() + ", which would not evict the entry on the other instances."
+						+ " Use @CacheEvict. Alternatively, use Spring's own interceptor in proxy mode");
 			}
 			String manager = operation.getCacheManager();
 			if (cache != null && this.properties.managers().isEmpty() && !manager.isEmpty() && !isChosen(manager)) {

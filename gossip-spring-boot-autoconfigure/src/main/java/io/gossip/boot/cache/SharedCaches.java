@@ -66,7 +66,7 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 		}
 		if (names.stream().anyMatch(String::isBlank)) {
 			throw new InvalidSettingException("cache.names", names,
-					"must have no empty one. Look for a trailing comma, or a variable that is not set");
+					"must not contain an empty name. Look for a trailing comma, or a variable that is not set");
 		}
 		names.forEach((name) -> this.channels.put(name, new CacheChannel(node, this.service, name,
 				properties.crossService().contains(name), isClosing, isWarmingUp)));
