@@ -181,7 +181,8 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 			String other = this.sources.put(name, source);
 			if (other != null) {
 				throw new IllegalArgumentException("Its name '" + name + "' is also that of " + other
-						+ ". Give each job its own name. Beans of one class need a subclass each, or ClusterJobs");
+						+ ". Give each job its own name. Beans of the same class get the same name from the annotation."
+						+ " Such beans need a subclass each, or ClusterJobs to schedule their jobs in code");
 			}
 			this.declarations.add(schedule.declare(this.node.getObject(), name, invoker(beanName, bean, method)));
 			if (canOwn()) {

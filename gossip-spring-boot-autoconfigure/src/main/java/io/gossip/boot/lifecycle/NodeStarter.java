@@ -133,8 +133,9 @@ public final class NodeStarter implements DisposableBean {
 			IllegalStateException failure = new IllegalStateException("The revocation store needs the running cluster,"
 					+ " but the node must read the revocations before it starts. Neither the store nor a bean that it"
 					+ " depends on may use localMember(), view(), cluster values or service discovery while it is being"
-					+ " created. If the member's name is a common tag and the DataSource injects the"
-					+ " MeterRegistry, give each instance its own gossip.node.name, and use that for the tag");
+					+ " created.\nThis can happen if you tag all meters with the member's name, and the DataSource"
+					+ " depends on the MeterRegistry. In that case, give each instance its own gossip.node.name, and"
+					+ " use that for the tag");
 			// As the cause, it would make Spring Boot replace this message with its own.
 			failure.addSuppressed(ex);
 			throw failure;

@@ -49,15 +49,18 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 			this.node.halt();
 			throw new MissingRequirementException(
 					"This instance is deployed, but cannot find other replicas, because gossip.seeds names no host"
-							+ " beyond localhost. " + harm,
+							+ " other than localhost. " + harm,
 					"Set gossip.seeds to a DNS name or hosts that lead to the replicas"
 							+ (this.node.config().isProtectedMode() ? ", and give them all the same gossip.security.key"
 									: "")
-							+ ". The only seed names itself. If this really is the only instance, even during an"
-							+ " update, set gossip.enabled=false. A one-off task, such as a migration, also needs"
-							+ " gossip.ownership.enabled=false, or it runs the jobs of production. If the whole"
-							+ " cluster runs on this machine and shares its localhost, or if this instance is not"
-							+ " deployed, set spring.main.cloud-platform=none.");
+							+ ".\nIf this instance is the only seed, it names itself: put its own host into"
+							+ " gossip.seeds."
+							+ "\nIf there is never another instance, not even during an update, set"
+							+ " gossip.enabled=false."
+							+ "\nIf this is a one-off task, such as a migration, set both gossip.enabled=false and"
+							+ " gossip.ownership.enabled=false. Otherwise the task runs the jobs of production."
+							+ "\nIf the whole cluster runs on this machine and shares its localhost, set"
+							+ " spring.main.cloud-platform=none. Do the same if this is only a development machine.");
 		}
 	}
 
@@ -84,8 +87,9 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 			throw new MissingRequirementException(
 					"The property gossip.seeds is empty or has an empty entry, and names no other host, so this"
 							+ " instance would be a cluster of one.",
-					"Set the variable that it refers to. If this is the only seed, let it name this host. If it"
-							+ " is not deployed, remove the property.");
+					"Set the variable that gossip.seeds refers to."
+							+ "\nIf this instance is the only seed, set the variable to the name of its own host."
+							+ "\nIf the instance needs no other host, for example on a laptop, remove the property.");
 		}
 	}
 

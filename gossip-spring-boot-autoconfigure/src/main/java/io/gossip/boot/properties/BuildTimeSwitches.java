@@ -78,8 +78,9 @@ public final class BuildTimeSwitches implements BeanFactoryPostProcessor {
 			boolean isTurnedOff = (name.equals("enabled") && value.equals("false")) || value.equals("empty");
 			if (!value.equals(this.built.get(name)) && !isTurnedOff) {
 				throw new InvalidSettingException(name, value, "was " + this.built.get(name)
-						+ " when the application was processed ahead of time, which has fixed its beans. Set it during"
-						+ " the build as well, for example in application.yml");
+						+ " when the application was processed ahead of time. That step has decided which beans exist,"
+						+ " so the value cannot change at run time. Set the same value during the build, for example"
+						+ " in application.yml");
 			}
 		});
 	}

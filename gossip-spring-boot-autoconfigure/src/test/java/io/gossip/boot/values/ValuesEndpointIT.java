@@ -214,7 +214,7 @@ class ValuesEndpointIT {
 			String warning = "ignore notify.batch='" + value + "' from one (not a valid number). The last valid";
 			assertThat(output).contains(warning);
 			assertThat(TestNode.get(SERVICE, "/actuator/gossip").body()).contains(warning);
-			assertThat(TestNode.get(SERVICE, "/actuator/health").body()).contains("that the log names")
+			assertThat(TestNode.get(SERVICE, "/actuator/health").body()).contains("the log says which")
 				.doesNotContain(value);
 		}
 	}
@@ -227,9 +227,9 @@ class ValuesEndpointIT {
 				"--spring.jmx.enabled=true", "--management.endpoints.jmx.exposure.include=gossipvalues")) {
 			assertThat(TestNode.get(other, "/actuator/gossip").body())
 				.contains("\"key\":\"banner\",\"value\":\"******\"",
-						"ignore cluster values that the log names. The last valid")
+						"ignore some cluster values (the log says which). The last valid")
 				.doesNotContain("embargoed", "alice");
-			assertThat(TestNode.get(other, "/actuator/health").body()).contains("that the log names")
+			assertThat(TestNode.get(other, "/actuator/health").body()).contains("the log says which")
 				.doesNotContain("embargoed");
 		}
 	}
