@@ -67,7 +67,10 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 
 	private Duration toleratedHang = MIN_HANG;
 
-	/** Those of this context only, because a parent's hears each event after us. */
+	/**
+	 * The availability beans of this context. The bean of a parent context is left out,
+	 * because it receives each event only after this listener.
+	 */
 	private volatile Collection<ApplicationAvailability> availabilities = List.of();
 
 	private volatile boolean isStarting;

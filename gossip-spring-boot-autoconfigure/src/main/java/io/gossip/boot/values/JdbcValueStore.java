@@ -82,7 +82,10 @@ final class JdbcValueStore implements ValueStore {
 	}
 
 	/**
-	 * A connection that is denied is no refusal, because that is how maintenance begins.
+	 * Converts a failure into an exception for the caller. The result is a
+	 * {@code Refusal}, which somebody has to fix, if the table is missing or the database
+	 * refuses a statement. A failure to connect counts as temporary even if the login is
+	 * denied, because databases also deny logins during maintenance.
 	 */
 	private IOException describe(SQLException failure) {
 		if (JdbcTable.isMissing(failure)) {
