@@ -65,26 +65,44 @@ public final class MessagesMissed {
 	public enum Cause {
 
 		/**
-		 * A message is no longer in the history of its publisher, could not be fetched
-		 * for several seconds, or could not be decoded. The same holds for a message of
-		 * this node itself that its listeners had no room for.
+		 * A message could not be delivered to the listeners. This has one of these
+		 * reasons:
+		 * <ul>
+		 * <li>The publisher no longer has the message in its history.
+		 * <li>This node has tried for several seconds to fetch the message, without
+		 * success.
+		 * <li>The codec could not decode the message.
+		 * <li>This node published the message itself with {@link Topic#publishToAll}, and
+		 * had no room to queue it for its own listeners.
+		 * </ul>
 		 */
 		LOST,
 
 		/**
-		 * A member failed, restarted, or left without this node having confirmed its last
-		 * messages. In a cluster of more than 65 members, a leave is also reported if the
-		 * member's gossiped notice of those messages does not arrive.
+		 * A member has failed, restarted or left, and this node cannot confirm that it
+		 * has received that member's last messages.
+		 *
+		 * <p>
+		 * In a cluster of more than 65 members, a member that leaves uses gossip to
+		 * announce which messages were its last. If that announcement does not arrive,
+		 * this cause is reported even if no message is missing.
 		 */
 		GONE,
 
 		/**
-		 * A member may have published behind a network partition. While a failed member
-		 * is not known to have ended, this is reported after 30 seconds and whenever its
-		 * absence has doubled, for a day. An unreachable zone is reported within seconds,
-		 * and then at the same intervals. It is also reported when a later process takes
-		 * the name or address of a silent member, which ends the repetition, when members
-		 * or zones return, and after this node has stalled for 20 seconds or more.
+		 * A member may have published messages while a network partition separated it
+		 * from this node. This cause is reported in these cases:
+		 * <ul>
+		 * <li>A member has failed, but its process may still be running. The report comes
+		 * about 30 seconds after the failure, and again after 1, 2, 4 minutes and so on,
+		 * for a day.
+		 * <li>A newer process takes the name or address of such a member. This is the
+		 * last of the repeated reports about that member.
+		 * <li>A zone is unreachable. The first report comes within seconds, and further
+		 * ones after 30 seconds, 1, 2, 4 minutes and so on.
+		 * <li>A member or a zone that was cut off returns.
+		 * <li>This node has stalled for 20 seconds or more, for example in a GC pause.
+		 * </ul>
 		 */
 		PARTITION,
 

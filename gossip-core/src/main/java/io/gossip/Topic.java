@@ -34,22 +34,32 @@ public interface Topic<T> {
 
 	/**
 	 * Sends a message to all other members. <b>This node's own subscribers do not receive
-	 * it</b>, unlike with {@link #publishToAll}. A message whose call has returned is
-	 * published, also if the node then leaves, unless it crashes or is halted.
+	 * it</b>, unlike with {@link #publishToAll}. Once the call has returned, the message
+	 * is published even if the node then leaves, unless the node crashes or is halted.
 	 *
 	 * <p>
-	 * The method waits for no other member, unless the call is part of a <em>burst</em>:
-	 * its thread is 128 KB ahead of 2 MB a second, or all other threads of the topic
-	 * together are 4 MB ahead of 8 MB a second, where each message counts 100 bytes
-	 * extra. Such calls wait in turn for a subscriber that is more than about 2 MB
-	 * behind. One that falls a second short of a minimum rate, which is 16 KB a second
-	 * and up to 64 KB if many calls wait, is left behind and may lose messages.
-	 * {@link #publishAsync} never blocks.
+	 * Normally, this method does not wait for other members. It applies back pressure
+	 * only during a <em>burst</em>, which begins in either of these cases:
+	 * <ul>
+	 * <li>One thread keeps publishing more than 2 MB per second, until the excess adds up
+	 * to 128 KB.
+	 * <li>The remaining threads together keep publishing more than 8 MB per second on
+	 * this topic, until the excess adds up to 4 MB.
+	 * </ul>
 	 *
 	 * <p>
-	 * With up to 64 other members, each of them gets the message over TCP. In a larger
-	 * cluster, messages of up to 427 bytes including the topic's name are gossiped, by
-	 * default 20 per second, and the subscribers fetch all others from this node.
+	 * For these rates, each message counts as its size plus 100 bytes. During a burst,
+	 * the calls wait in turn for a subscriber that is more than about 2 MB behind. That
+	 * subscriber must accept at least 16 KB per second, or up to 64 KB per second if many
+	 * calls are waiting. Once it is one second behind that rate, the calls stop waiting
+	 * for it, so it can lose messages. To publish without ever blocking, use
+	 * {@link #publishAsync}.
+	 *
+	 * <p>
+	 * In a cluster of up to 65 members, each member gets the message over TCP. In a
+	 * larger cluster, this method never waits for another member. There, messages of up
+	 * to 427 bytes including the topic's name are gossiped, by default 20 per second, and
+	 * the subscribers fetch all other messages from this node.
 	 * @param payload at most {@code advanced.transport.max-frame-size} (64 KB by default)
 	 * when encoded, less 64 bytes and the length of the topic's name
 	 * @throws IllegalArgumentException if the payload is too large
@@ -60,13 +70,15 @@ public interface Topic<T> {
 	void publish(T payload);
 
 	/**
-	 * Like {@link #publish}, but this node's own subscribers receive the message too.
-	 * They get a decoded copy with this node as its sender, in the background and in the
-	 * same order as the other members. A call that is refused delivers nothing.
+	 * Sends a message to all members, including this node. Otherwise it works like
+	 * {@link #publish}. This node's own subscribers get a decoded copy with this node as
+	 * its sender, in the background and in the same order as the other members. A call
+	 * that is refused delivers nothing.
 	 *
 	 * <p>
-	 * A burst waits for these subscribers as for another member. Messages for which this
-	 * node has no room cannot be fetched again, so its subscribers get a
+	 * When you publish in bulk, the back pressure of {@link #publish} also makes the
+	 * calls wait for this node's own subscribers if they are slow. If this node has no
+	 * room to queue a message for them, it cannot fetch that message later, so they get a
 	 * {@link MessagesMissed} instead.
 	 * @throws IllegalArgumentException if the payload is too large
 	 * @throws IllegalStateException if the node has not joined, or has left
@@ -74,13 +86,20 @@ public interface Topic<T> {
 	void publishToAll(T payload);
 
 	/**
-	 * Like {@link #publish}, but without blocking, and without regard for slow
-	 * subscribers. In a burst whose messages pile up, the stage completes up to 100 ms
-	 * late, so that a caller which waits for it does not outrun those that are fast. Up
-	 * to 4 MB of a topic may wait for this node, where each message counts 400 bytes
-	 * extra. Beyond that, the message is not sent and the stage fails with a
-	 * {@link GossipException.LimitReached}, so a bulk publisher must wait for earlier
-	 * stages.
+	 * Sends a message to all other members like {@link #publish}, but never blocks. The
+	 * message is sent even if a subscriber is slow, so such a subscriber can lose
+	 * messages.
+	 *
+	 * <p>
+	 * If you publish in bulk and the messages pile up, the returned stage completes up to
+	 * 100 ms late. This delay slows down a caller that waits for its stages, so that fast
+	 * subscribers can keep up.
+	 *
+	 * <p>
+	 * Up to 4 MB of messages per topic can wait for this node to process them, where each
+	 * message counts as its size plus 400 bytes. Beyond that limit, the message is not
+	 * sent, and the stage fails with a {@link GossipException.LimitReached}. To publish
+	 * in bulk, wait for earlier stages to complete before you publish more.
 	 * @throws IllegalArgumentException if the payload is too large
 	 */
 	CompletionStage<Void> publishAsync(T payload);

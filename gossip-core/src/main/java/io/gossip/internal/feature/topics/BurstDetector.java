@@ -5,15 +5,34 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tells the calls of a <em>burst</em>, which may wait for subscribers, from ordinary
- * requests, which must not. It is a leaky bucket, of which each thread has one for all
- * topics, and each topic one for the threads that are in no burst by themselves. Any
- * thread may call the methods.
+ * Decides whether a call that publishes is part of a <em>burst</em>, which means
+ * publishing in bulk. The calls of a burst may wait for slow subscribers, whereas
+ * ordinary calls must not. Any thread may call the methods.
+ *
+ * <p>
+ * The detector uses a leaky <em>bucket</em>, which each message fills and which drains at
+ * a fixed rate. A bucket is in one of two states:
+ * <ul>
+ * <li><b>Ordinary:</b> its level is at most the threshold. Publishing faster than the
+ * rate raises the level.
+ * <li><b>Burst:</b> its level is above the threshold, until enough has drained. The level
+ * never exceeds twice the threshold, so a short break ends any burst. The time for which
+ * a blocked call waits is not a break.
+ * </ul>
+ *
+ * <p>
+ * {@link TopicHandle} uses two kinds of detector. It first counts a message in the bucket
+ * of the calling thread, which covers all topics ({@link #ofEachThread}). Only if that
+ * bucket shows no burst does it count the message in the bucket of the topic, which all
+ * threads share ({@link #ofAllThreads}). One thread that publishes in a tight loop
+ * therefore does not make the calls of other threads wait.
  */
 final class BurstDetector {
 
+	/** The index of a bucket's level, as the nanoseconds that it needs to drain. */
 	private static final int AHEAD = 0;
 
+	/** The index of the time from which a bucket drains. */
 	private static final int LAST = 1;
 
 	private final LongSupplier clockNanos;
@@ -31,15 +50,19 @@ final class BurstDetector {
 		this.buckets = buckets;
 	}
 
-	/** Creates the detector of a thread that publishes in a tight loop. */
+	/**
+	 * Creates a detector with one bucket for each thread, which finds a thread that
+	 * publishes in a tight loop.
+	 */
 	static BurstDetector ofEachThread(LongSupplier clockNanos) {
 		// A class of ours would let a container's thread keep the class loader.
 		return new BurstDetector(clockNanos, 2_000_000, 128 << 10, ThreadLocal.withInitial(() -> new long[2])::get);
 	}
 
 	/**
-	 * Creates the detector of many short threads on one topic. It lets the requests pass
-	 * that pile up during a stall of one second, at 3 MB a second.
+	 * Creates a detector with one bucket for all threads, which finds a burst that is
+	 * spread over many threads. Its threshold is high enough for the ordinary calls that
+	 * pile up during a stall of one second, at 3 MB per second.
 	 */
 	static BurstDetector ofAllThreads(LongSupplier clockNanos) {
 		long[] bucket = new long[2];

@@ -34,34 +34,59 @@ import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a member that is gone may have taken messages with it. Only the node
- * thread calls the methods.
+ * Tells the listeners of a topic that they may have missed messages because a publisher
+ * has disappeared. A {@link ReorderBuffer} notices a gap only if the publisher sends
+ * something after it, so this class judges from membership events, and reports when in
+ * doubt. Only the node thread calls the methods.
  *
  * <p>
- * One that has left has not, if this node had all of them when its last summary arrived,
- * or has all that its {@link LeaveNotice} names. One that has failed may have. Unless its
- * process is known to have ended, it may even go on publishing behind a partition, and
- * end there without anybody to tell of it. It is therefore reported again whenever its
- * absence has doubled, and when a partition heals. The same holds for the members of an
- * unreachable zone, which fail only minutes later. A <em>successor</em>, which is a later
- * process with the member's name or address, ends the repetition with one last report.
+ * A <em>summary</em> tells this node how far a member has published, and a leaving member
+ * sends a last one. In a large cluster, it gossips a {@link LeaveNotice} instead. A
+ * <em>successor</em> is a later process with a member's name or address. A process that
+ * disappears is in one of four states:
+ * <ul>
+ * <li><b>Finished:</b> this node had all its messages when its last summary arrived, or
+ * it left just after this node joined. Nothing is reported.
+ * <li><b>Left or restarted</b> without being finished: {@code GONE} is reported once,
+ * except on topics for which its notice shows that nothing is missing.
+ * <li><b>Crashed:</b> it has failed, and is known to have ended. {@code GONE} is reported
+ * once.
+ * <li><b>Silent:</b> it has failed, but may still be publishing behind a partition.
+ * {@code GONE} is followed by {@code PARTITION} after 30 seconds, 1, 2, 4 minutes and so
+ * on. A successor ends the silence with one last report.
+ * </ul>
+ *
+ * <p>
+ * A crashed or silent process stays in {@link #failed} until a member with its name
+ * joins, a day has passed, or too many others have failed. Every member in
+ * {@link #silent} is also in {@code failed}.
+ *
+ * <p>
+ * {@code PARTITION} is also reported while a zone is unreachable, because its members
+ * fail only minutes later. It is reported too when a partition seems to have healed: a
+ * failed process or a zone returns, or a member appears that has been running for over 30
+ * seconds. Every {@code PARTITION} waits for three seconds, so that several reports on
+ * one topic become one.
  */
 final class LossDetector {
 
-	/** The news of a leave may overtake the last messages by this much. */
+	/** The wait after a leave, whose news may overtake the last messages. */
 	private static final long LEAVE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** Reports of a partition that fall due within this time become one. */
 	private static final long COALESCING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-	/** A seed that has restarted is alone for this long, until the others find it. */
+	/**
+	 * Members that appear this soon after this node has joined are no sign of a
+	 * partition, because the others need that long to find a restarted seed node.
+	 */
 	private static final long JOIN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
 	private static final long FIRST_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	private static final long LAST_REPEAT_NANOS = TimeUnit.DAYS.toNanos(1);
 
-	/** An unknown member that is older than this has been out of sight. */
+	/** A new member that has been running for longer was probably cut off. */
 	private static final Duration HIDDEN_AGE = Duration.ofSeconds(30);
 
 	private static final int MAX_REMEMBERED = 10_000;
@@ -76,12 +101,10 @@ final class LossDetector {
 
 	private final Instant joined;
 
-	/** The topics for which a report of a partition is due. */
+	/** The topics whose next report of a partition is already scheduled. */
 	private final Set<String> due = new HashSet<>();
 
-	/**
-	 * The instances whose last summary has arrived, the oldest first.
-	 */
+	/** The finished processes, the oldest first. */
 	private final SequencedSet<Source> finished = new LinkedHashSet<>();
 
 	private final Map<Source, LeaveNotice> notices = new HashMap<>();
@@ -92,15 +115,22 @@ final class LossDetector {
 	/** The failed members that may still be running, by their address. */
 	private final Map<Address, Set<Member>> silent = new HashMap<>();
 
-	/** Finds the successors that had joined before their predecessors failed. */
+	/**
+	 * Searches the view for successors at the addresses of silent members, because a
+	 * successor may join before its predecessor is declared failed.
+	 */
 	private final CoalescingTask successorSearch;
 
-	/** Keeps each member of a returning zone from searching all the others again. */
+	/**
+	 * The arguments for which {@link #hasFailedMember} has found nothing since the last
+	 * failure. Without this cache, each member of a returning zone would repeat the scan.
+	 */
 	private final Set<List<Object>> emptySearches = new HashSet<>();
 
 	/** The next report about each unreachable zone. */
 	private final Map<Zone, Subscription> zoneReports = new HashMap<>();
 
+	/** Whether this node joined alone, and no member appeared in the grace period. */
 	private boolean hasStartedAlone;
 
 	LossDetector(Scheduler scheduler, Collection<TopicReceiver> topicReceivers, Supplier<ClusterView> view) {
@@ -166,8 +196,9 @@ final class LossDetector {
 	}
 
 	/**
-	 * Of the library's topics, only caches need this report. Revocations are polled
-	 * anyway, and a sentinel in that zone could not be asked.
+	 * Reports a partition on the topics of an unreachable zone, and schedules the next
+	 * report. Of the library's own topics, only caches get it, because revocations are
+	 * polled anyway and a sentinel in that zone could not be asked.
 	 */
 	private void reportZone(Zone zone, long absentNanos) {
 		List<Member> members = membersOf(zone);
@@ -221,6 +252,10 @@ final class LossDetector {
 		repeatLater(failure, 0);
 	}
 
+	/**
+	 * Schedules the next report about a silent member. For a crashed member, the same
+	 * timer reports nothing, and only forgets the member after a day.
+	 */
 	@SuppressWarnings("ReferenceEquality") // a member may fail twice in the same way
 	private void repeatLater(MemberEvent.Failed failure, long absentNanos) {
 		Member member = failure.member();
@@ -254,7 +289,8 @@ final class LossDetector {
 		}
 		else if (!isFinished(member) && hasStartedBefore(member, this.scheduler.now().minus(HIDDEN_AGE))) {
 			onHealed(List.of(member), false);
-			// A node that has started on one side knows no member of the other.
+			// If this node has started inside a partition, it cannot know which topics
+			// were used on the other side, so it reports all of them.
 			reportSoon((topicReceiver) -> this.hasStartedAlone && hasStartedBefore(member, this.joined));
 		}
 	}
@@ -292,11 +328,12 @@ final class LossDetector {
 	}
 
 	/**
-	 * Reports the topics of the members that are still silent, and of those that have
-	 * returned, whose side may have had publishers that this node never knew.
-	 * @param includesEnded whether a member has returned whose process seemed to have
-	 * ended. A firewall that resets connections has that effect, and may have had it on
-	 * other members too.
+	 * Reports a partition that has healed. That affects the topics of the returned
+	 * members, whose side may have had publishers that this node never knew, and the
+	 * topics of the members that are still silent.
+	 * @param includesEnded whether crashed members count as silent. They do once a member
+	 * has returned from what looked like a crash, because a firewall that resets
+	 * connections may have made the others look crashed too.
 	 */
 	private void onHealed(List<Member> returned, boolean includesEnded) {
 		reportSoon((topicReceiver) -> returned.stream().anyMatch(topicReceiver::concerns)

@@ -12,21 +12,65 @@ import io.gossip.MessagesMissed;
 import io.gossip.internal.support.Scheduler;
 
 /**
- * Puts the messages that one instance publishes on one topic in order, and fetches those
+ * Puts the messages that one process publishes on one topic in order, and fetches those
  * that are missing. Only the node thread calls the methods.
+ *
+ * <p>
+ * The publisher numbers its messages consecutively. A <em>fetch</em> asks it to send them
+ * again from a given number. It answers with a <em>replay</em>, which is the announcement
+ * of a range of numbers, followed by those messages. To <em>deliver</em> a message is to
+ * queue it for the listeners. Two positions, {@link #next} and {@link #known}, determine
+ * the state of an open buffer:
+ * <ul>
+ * <li><b>Up to date:</b> {@code next} has reached {@code known}. A new message, or the
+ * news that one was published, raises {@code known}.
+ * <li><b>Blocked:</b> {@code next} is below {@code known}, but the listeners' queue is
+ * full. Messages wait in {@link #early} or in the publisher's history, and no gap is
+ * fetched or given up until there is room.
+ * <li><b>Missing a message:</b> the queue has room, but message {@code next} has not
+ * arrived. The buffer fetches at once if the message cannot still be on its way, and no
+ * fetch or replay is running. Otherwise a timer fetches after 500 to 750 ms without
+ * progress, and keeps retrying. After ten attempts, the buffer reports {@code LOST}, and
+ * skips to the first message that it has, or else to {@code known}. It also skips to the
+ * start of a replay, which is a loss only if the publisher says so.
+ * </ul>
+ *
+ * <p>
+ * The buffer is <b>closed</b> when the publisher has ended or this node stops. It then
+ * drops the waiting messages and stops fetching, but keeps its position. The publisher
+ * may only have been cut off, so a further message from it reopens the buffer.
+ *
+ * <p>
+ * These invariants hold:
+ * <ul>
+ * <li>Messages are delivered in the order of their numbers, and at most once, because
+ * {@code next} only grows. The exception is {@link #onRewind}, which undoes the effect of
+ * forged numbers.
+ * <li>Every number in {@code early} is at least {@code next} and below {@code known}.
+ * <li>While an open buffer is not up to date, its timer is set.
+ * </ul>
  */
 final class ReorderBuffer {
 
-	/** Gossiped messages may overtake each other by this much. */
+	/**
+	 * The least wait before the timer fetches, because gossiped messages may overtake
+	 * each other by this much.
+	 */
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/** Messages that are known to exist are given up after this many vain fetches. */
 	private static final int MAX_FETCHES = 10;
 
-	/** Leaves a slow publisher time to answer a retry before the last. */
+	/**
+	 * The limit of {@link #spacing}, which leaves a slow publisher time to answer one
+	 * retry before the last one is sent.
+	 */
 	private static final int MAX_SPACING = 6;
 
-	/** The size of a gap comes from a peer, and must not make a counter overflow. */
+	/**
+	 * The most messages that one gap counts as lost. The size of a gap comes from a peer,
+	 * and must not make a counter overflow.
+	 */
 	private static final long MAX_LOST = 1_000_000;
 
 	private final TopicReceiver topicReceiver;
@@ -38,6 +82,7 @@ final class ReorderBuffer {
 	/** When this node began to listen, by the publisher's clock, or a little earlier. */
 	private long sinceNanos;
 
+	/** The messages that wait for an earlier one or for room, by their numbers. */
 	private final NavigableMap<Long, byte[]> early = new TreeMap<>();
 
 	private Member publisher;
@@ -50,21 +95,28 @@ final class ReorderBuffer {
 	/** All numbers below this one have been published. */
 	private long known;
 
-	/** The lowest of the latest messages that were ignored as repetitions. */
+	/**
+	 * The lowest number in the latest series of messages that were ignored as duplicates.
+	 * A rewind goes back to it, because forged messages may have taken their numbers.
+	 */
 	private long ignored = Long.MAX_VALUE;
 
-	/** The end of the running replay, at which the next one is due. */
+	/**
+	 * The number after the last message of the running replay. Before {@link #next}
+	 * reaches it, only the timer fetches a gap.
+	 */
 	private long replayEnd;
 
 	/** The first number of the latest fetch. */
 	private long fetchedFrom;
 
-	/** Of this many retries, one is sent. It grows if the publisher proves slow. */
+	/** Only one in this many retries is sent. It grows if the publisher is slow. */
 	private int spacing = 1;
 
 	/** The number of fetches since the last progress. */
 	private int fetches;
 
+	/** Whether the latest fetch still waits for the announcement of its replay. */
 	private boolean isFetching;
 
 	private boolean isTimerSet;
@@ -136,8 +188,9 @@ final class ReorderBuffer {
 	}
 
 	/**
-	 * The announcement of a replay is no progress, because it is small and may pass where
-	 * the messages get stuck.
+	 * Handles the announcement of a replay, and skips the messages before its start. The
+	 * announcement alone does not count as progress, because it is small and may get
+	 * through where the messages get stuck.
 	 */
 	void onReplay(Control.Replay replay) {
 		if (replay.from() >= this.fetchedFrom) {
@@ -194,9 +247,9 @@ final class ReorderBuffer {
 	}
 
 	/**
-	 * Counts what a publisher that is gone has certainly taken with it. Until this
-	 * reorder buffer has a position, the messages that it lacks may all be from before
-	 * this node listened.
+	 * Returns how many messages below a number count as lost when the publisher is gone.
+	 * While {@link #next} is still zero, only those that wait here count, because the
+	 * others may all have been published before this node listened.
 	 */
 	private long missingBelow(long number) {
 		return (this.next > 0) ? number - this.next : this.early.headMap(number).size();
@@ -236,6 +289,11 @@ final class ReorderBuffer {
 		}
 	}
 
+	/**
+	 * Delivers what it can, and sets the timer if messages remain outstanding.
+	 * @param mayFetchNow whether a missing message may be fetched without waiting for the
+	 * timer
+	 */
 	private void proceed(boolean mayFetchNow) {
 		deliverWhile(this::requestRoom);
 		if (this.next >= this.known) {
@@ -278,7 +336,10 @@ final class ReorderBuffer {
 		proceed(/* mayFetchNow= */ false);
 	}
 
-	/** A retry that is left out counts too, so that a loss is reported no later. */
+	/**
+	 * Fetches again, unless {@link #spacing} leaves this attempt out. Such an attempt
+	 * still counts, so that the spacing does not delay the report of a loss.
+	 */
 	private void retry() {
 		int attempt = this.fetches + 1;
 		if (attempt % this.spacing == 0 || attempt == MAX_FETCHES) {
@@ -298,7 +359,10 @@ final class ReorderBuffer {
 			.encode());
 	}
 
-	/** Queues what has arrived, because its publisher cannot wait for the listeners. */
+	/**
+	 * Delivers the consecutive messages that have arrived, even beyond the usual limit of
+	 * the queue, because their publisher is gone and cannot send them again.
+	 */
 	void flush() {
 		deliverWhile(() -> this.topicReceiver.backlogBytes(this.publisher) < MessageBudget.MAX_BYTES);
 	}
@@ -318,6 +382,10 @@ final class ReorderBuffer {
 		clearEarly();
 	}
 
+	/**
+	 * Opens or reopens the buffer, and updates {@link #sinceNanos}. This runs each time
+	 * that the buffer is looked up for a message of the publisher.
+	 */
 	void open(long since) {
 		this.sinceNanos = since;
 		this.isClosed = false;
