@@ -13,9 +13,36 @@ import io.gossip.spi.ValueLoading.UnreadTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when one running node has the cluster's values. That needs the join and, unless
- * a {@link PeerValuesFallback} has sent them, a read of the table in which they are
- * saved. Only the node thread calls the methods, unless noted.
+ * Decides when one running node has the cluster's values. The node must have joined. If
+ * it saves the values in a database table, it must also have the table's entries, which
+ * may be newer than those of the other members.
+ *
+ * <p>
+ * The table is in one of these states:
+ * <ul>
+ * <li><b>Absent:</b> the node has no table, so only the join counts.
+ * <li><b>Missing</b> ({@link #isTableUnread}): the first read has failed or has taken too
+ * long. The node says so in its metadata, its {@link ValueSaver} keeps trying, and
+ * {@link PeerValuesFallback} asks other instances of the service for their values.
+ * <li><b>Replaced</b> ({@link #isTableReplaced}): such an instance has sent its values
+ * while the table was missing. The saver still keeps trying.
+ * <li><b>Read</b> ({@link #isTableRead}): the first or a later read has succeeded. This
+ * state is final, even if the database fails afterwards.
+ * </ul>
+ *
+ * <p>
+ * Callers wait for three futures, none of which ever fails:
+ * <ul>
+ * <li>{@link #joined} completes when the node has joined.
+ * <li>{@link #answered} completes when the table is no longer missing, or when the
+ * database <i>refuses</i>, which means that it answers but rejects the statement.
+ * <li>{@link #known} completes when the node has joined and the table is not missing. A
+ * refusal does not complete it.
+ * </ul>
+ *
+ * <p>
+ * All three also complete when the node leaves or halts. Only the node thread calls the
+ * methods, unless noted.
  */
 public final class InitialValuesLoader {
 
@@ -34,12 +61,17 @@ public final class InitialValuesLoader {
 
 	private volatile boolean isAwaited;
 
-	/** See {@link ServiceMetadata#VALUES}. */
+	/**
+	 * Whether the first read has failed, and neither a later read nor another instance
+	 * has supplied the values. This is not the negation of {@link #isTableRead}: both are
+	 * false if the table is absent or replaced. The node publishes it as
+	 * {@link ServiceMetadata#VALUES}.
+	 */
 	private volatile boolean isTableUnread;
 
 	/**
-	 * Whether the node has the entries of its table, unlike the saver, which has them
-	 * first.
+	 * Whether the entries of the table have been merged into the values of the node.
+	 * {@link ValueSaver#isRead()} becomes true earlier, before that merge.
 	 */
 	private volatile boolean isTableRead;
 
@@ -63,7 +95,10 @@ public final class InitialValuesLoader {
 		}
 	}
 
-	/** Follows a step of the engine. This runs for every packet. */
+	/**
+	 * Updates the state of the table, and completes the futures that are due. This runs
+	 * after each step of the engine, and thus for every packet.
+	 */
 	public void review() {
 		ValueSaver table = this.persistence.table();
 		if (!this.isTableRead && table != null && table.isRead()) {
@@ -98,14 +133,18 @@ public final class InitialValuesLoader {
 		return this.known;
 	}
 
-	/** Completes like {@link #expect()}, but says nothing about the application. */
+	/**
+	 * Returns the same future as {@link #expect()}, but without noting that the
+	 * application needs the values.
+	 */
 	public CompletableFuture<Void> whenKnown() {
 		return this.known;
 	}
 
 	/**
-	 * Completes like {@link #expect()}, but also when the table refuses. A start must go
-	 * on then, because its own migration may be what grants the permission.
+	 * Completes like {@link #expect()}, but also when the database refuses the read.
+	 * Startup must continue then, because the application's own database migration may be
+	 * what grants the permission.
 	 * @param needsJoin false to wait for the table alone
 	 */
 	public CompletableFuture<Void> expectAnswer(boolean needsJoin) {

@@ -27,19 +27,57 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the cluster values of one running node, with a {@link ValueSaver} for each store.
+ * Saves the cluster values of one running node. A <i>store</i> is a file or a database
+ * table, and each store has its own {@link ValueSaver}. This class decides when the
+ * savers write, and which of their problems become warnings.
+ *
+ * <p>
+ * The node calls {@link #read} while it starts, and then {@link #open}, which restores
+ * the saved values. While it is open, {@link #review} looks for unsaved changes.
+ * {@link #close} begins the last save, and {@link #awaitClosed} waits for it.
+ *
+ * <p>
+ * These rules decide when an open node writes:
+ * <ul>
+ * <li><b>Own changes</b> are saved at once. Changes from other members wait for
+ * {@link #DELAY}.
+ * <li><b>Turns:</b> a node's turn is its position among the instances of its service,
+ * counted from 0. Once it has read the table, each delay for the table grows by one
+ * {@link #TURN} for each position, so that usually only one instance has to write.
+ * <li><b>Retries:</b> a failed save is repeated without limit. The delay doubles, up to
+ * {@link #COMPARISON_INTERVAL}, only while the database <i>refuses</i>, which means that
+ * it answers but rejects the statement.
+ * <li><b>Comparison:</b> the instance with turn 0 regularly checks that the table still
+ * has all values, and writes those that are missing. It skips this while there are no
+ * values and the application has not asked for any.
+ * </ul>
+ *
+ * <p>
+ * A problem of a store becomes a warning only in these cases:
+ * <ul>
+ * <li>The store has never been read. For a table, the application must also have asked
+ * for the values.
+ * <li>There are no values yet, but the store refuses, so a change could not be saved.
+ * <li>There are values, and they are unsaved. For the file in the home directory, this
+ * node must also have changed a value itself.
+ * </ul>
+ *
+ * <p>
  * Only the node thread calls the methods, unless noted.
  */
 public final class ValuePersistence {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
-	/** Lets received changes gather, and lets their writer save them first. */
+	/**
+	 * How long a received change waits, so that several changes are saved together and
+	 * their writer can save them first.
+	 */
 	private static final Duration DELAY = Duration.ofMillis(100);
 
 	/**
-	 * The instances of a service look at their database this far apart, so that all but
-	 * the first find nothing left to write.
+	 * The time between the saves of two instances of a service, so that all but the first
+	 * find nothing left to write.
 	 */
 	private static final Duration TURN = Duration.ofSeconds(1);
 
@@ -132,7 +170,10 @@ public final class ValuePersistence {
 		}
 	}
 
-	/** A failover or a restored backup can take rows away that have been saved. */
+	/**
+	 * Schedules the regular comparison with the table, because a failover or a restored
+	 * backup can remove rows that were saved.
+	 */
 	private void planComparison(ValueSaver table) {
 		this.comparison = this.scheduler.schedule(COMPARISON_INTERVAL.toNanos(), () -> {
 			planComparison(table);
@@ -142,12 +183,18 @@ public final class ValuePersistence {
 		});
 	}
 
-	/** Each service takes its own turns, because it may have its own database. */
+	/**
+	 * Returns the position of this node among the instances of its service. Other
+	 * services do not count, because each may have its own database.
+	 */
 	private long turn() {
 		return this.node.instances().takeWhile((member) -> !member.id().equals(this.node.self().id())).count();
 	}
 
-	/** Follows a step of the engine. This runs for every packet. */
+	/**
+	 * Plans a save for each store that is behind. This runs after each step of the
+	 * engine, and thus for every packet.
+	 */
 	public void review() {
 		if (this.values == null) {
 			return;
@@ -157,7 +204,10 @@ public final class ValuePersistence {
 		}
 	}
 
-	/** Warns from now on if there is no table, even before a value needs it. */
+	/**
+	 * Creates the table, if the store is a database, even before there is a value to
+	 * save. A failure raises a warning.
+	 */
 	public void requireTable() {
 		if (this.database != null) {
 			this.database.require();
@@ -199,7 +249,8 @@ public final class ValuePersistence {
 	}
 
 	/**
-	 * Beside a database, a file may well be temporary, and so does not count as saved.
+	 * Returns whether a failure of this store makes a change count as unsaved. If there
+	 * is a database, only the database counts, because a file may be temporary.
 	 */
 	private boolean isDecisive(ValueSaver saver) {
 		return saver.kind == StoreKind.DATABASE || this.database == null;
@@ -218,7 +269,10 @@ public final class ValuePersistence {
 				+ ((saver.kind == StoreKind.HOME_FILE) ? " " + CHOICES : "");
 	}
 
-	/** An unwritable home is common, and matters only to a node that changes values. */
+	/**
+	 * Returns whether a failed save is worth a warning. A home directory is often
+	 * unwritable, which matters only to a node that changes values.
+	 */
 	private boolean mattersIfUnsaved(ValueSaver saver) {
 		return saver.kind != StoreKind.HOME_FILE || this.hasWritten;
 	}
