@@ -43,8 +43,9 @@ public final class ClusterValue {
 	}
 
 	/**
-	 * Returns the name of the member that set it. Together with that of the user, it is
-	 * truncated to 64 bytes.
+	 * Returns the name of the member that set the value. This name and the
+	 * {@linkplain #user() user's name} are stored together in 64 bytes, so long names are
+	 * truncated.
 	 */
 	@JsonProperty
 	public String writer() {

@@ -24,10 +24,13 @@ import java.util.function.Consumer;
  * <p>
  * With Spring Boot, a read, {@link #put} or {@link #remove} starts the node if necessary,
  * and blocks until its first attempt to join is over. The {@code Async} methods do not
- * start it, so their stages fail until it has joined. With the store {@code jdbc}, an
- * instance answers a read only once it has read the table, or a running instance of its
- * service has sent the values. The read waits until the join timeout is over, and then
- * throws an {@link IllegalStateException}.
+ * start it, so their stages fail until it has joined.
+ *
+ * <p>
+ * With Spring Boot and the store {@code jdbc}, a read also blocks until the instance has
+ * loaded the values. The instance loads them from the database table, or receives them
+ * from a running instance of the same service. If neither has happened by the end of the
+ * join timeout, the read throws an {@link IllegalStateException}.
  */
 public interface ClusterValues {
 
@@ -46,14 +49,18 @@ public interface ClusterValues {
 	/**
 	 * Sets a value. When this method returns, {@link #get} on this node sees it, and both
 	 * the save and the replication to the other members have begun.
+	 *
+	 * <p>
+	 * All entries together may take 64 KB. Each entry counts as the size of its key and
+	 * its value, plus 34 bytes. By default, a node may write 200 times in quick
+	 * succession, and after that 20 times per second.
 	 * @param key 1 to 127 bytes of UTF-8, without control characters or a space at either
 	 * end
 	 * @param value at most 448 bytes of UTF-8 together with the key
 	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
 	 * @throws IllegalStateException if the node has not joined, or has left
-	 * @throws GossipException.LimitReached if all values together would exceed 64 KB, of
-	 * which each takes 34 bytes more than its key and value, or this node exceeds its
-	 * write rate (by default, a burst of 200 writes and then 20 per second)
+	 * @throws GossipException.LimitReached if the entries would exceed 64 KB, or this
+	 * node exceeds its write rate
 	 */
 	void put(String key, String value);
 

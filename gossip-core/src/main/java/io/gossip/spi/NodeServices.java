@@ -36,10 +36,15 @@ import org.jspecify.annotations.Nullable;
 public interface NodeServices {
 
 	/**
-	 * Begins the name of a {@linkplain #reservedTopic reserved topic} that carries the
-	 * evictions of a cache. For such a topic, the limit of connections decides how many
-	 * members get the messages directly, and an unreachable zone counts as a possible
-	 * loss.
+	 * The prefix for the name of a {@linkplain #reservedTopic reserved topic} that
+	 * carries the evictions of a cache. Such a topic differs from other reserved topics
+	 * in two ways:
+	 * <ul>
+	 * <li>The setting {@code advanced.transport.max-connections} decides up to how many
+	 * receivers its messages are sent directly rather than by gossip.
+	 * <li>When a zone with members that use the topic is unreachable, the subscribers are
+	 * told that they may have missed messages.
+	 * </ul>
 	 */
 	String CACHE_TOPIC_PREFIX = "cache.";
 
@@ -85,26 +90,42 @@ public interface NodeServices {
 	Subscription subscribe(Consumer<? super ClusterEvent> listener);
 
 	/**
-	 * Keeps something that is derived from the cluster values up to date. After a change,
-	 * the update runs in the background, independently of listeners. Those who may expect
-	 * to see the change wait for it: listeners for values, the local writer, and callers
-	 * that wait for the join.
+	 * Registers an update that keeps something derived from the cluster values up to
+	 * date. After a value has changed, the update runs in the background, independently
+	 * of listeners.
+	 *
+	 * <p>
+	 * The following wait up to ten seconds for the update, so that they see its result:
+	 * <ul>
+	 * <li>listeners for changes of values, before they are called
+	 * <li>blocking writes on this node, such as {@link ClusterValues#put}
+	 * <li>calls that wait for the join or for the values
+	 * </ul>
 	 */
 	Subscription deriveFromValues(Runnable update);
 
 	/**
 	 * Changes a cluster value like {@link ClusterValues#put}, and waits up to two seconds
 	 * for it to be saved.
+	 *
+	 * <p>
+	 * One setting can be stored under several spellings of its key, such as
+	 * {@code shop.max-items} and {@code shop.maxItems}. This method removes the other
+	 * spellings in the same step, so that they cannot override the change.
 	 * @param value the new value, or null to remove it
 	 * @param user who has asked for the change, if that is known
-	 * @param spellings the keys that mean the same and have a value, beginning with the
-	 * one that applies. All but {@code key} are removed in the same step.
+	 * @param spellings all spellings of the key that currently have a value. The first
+	 * must be the one whose value is in effect. All except {@code key} are removed.
 	 */
 	ValueChange changeValue(String key, @Nullable String value, @Nullable String user, String... spellings);
 
 	/**
-	 * Like {@link ClusterJobs#schedule}, for a job whose status shows its cron
-	 * expression, and which can be requested only for the times of that, if it has any.
+	 * Schedules a job like {@link ClusterJobs#schedule}, and shows its cron expression in
+	 * the job's status.
+	 *
+	 * <p>
+	 * If somebody runs the job by hand for a given time, that time must be one of the
+	 * job's scheduled times. A job without any scheduled time accepts other times too.
 	 * @param cron the expression and its time zone in words
 	 * @param timeout see {@link ClusterJobs#withTimeout}, or null for none
 	 */
@@ -136,10 +157,11 @@ public interface NodeServices {
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
 	 * @param name the name, to which this method adds the prefix {@code gossip.}; see
 	 * also {@link #CACHE_TOPIC_PREFIX}
-	 * @param audience selects the members that use the topic by their records alone, for
-	 * example by their metadata, because its answers are remembered. Other members
-	 * neither receive its messages nor cause reports of missed messages. The predicate
-	 * runs on the node thread, so it must neither block nor throw.
+	 * @param audience selects the members that use the topic. Other members neither
+	 * receive its messages nor cause reports of missed messages. The node caches the
+	 * results, so they must depend only on the given {@link Member}, for example on its
+	 * metadata. The predicate runs on the node thread, so it must neither block nor
+	 * throw.
 	 */
 	<T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience);
 
@@ -148,9 +170,9 @@ public interface NodeServices {
 
 	/**
 	 * Returns the {@linkplain ServiceMetadata library's entries} in this node's metadata,
-	 * even before its first start. The start time, ownership and the readiness of a
-	 * draining node belong to one start, and are only in
-	 * {@link GossipCluster#localMember()}.
+	 * even before the node is first started. The result omits the entries that the node
+	 * sets anew each time it runs: its start time, its entries about ownership, and its
+	 * readiness while it drains. Read those from {@link GossipCluster#localMember()}.
 	 */
 	Map<String, String> libraryMetadata();
 

@@ -29,8 +29,10 @@ public interface NodeStart {
 	boolean awaitJoinAttempt();
 
 	/**
-	 * Returns whether the node is running, and {@link #awaitJoinAttempt} has nothing left
-	 * to wait for. With {@code join.required}, the attempt must also have succeeded.
+	 * Returns whether the node is running and its first attempt to join is over, without
+	 * blocking. The attempt is over when {@link #awaitJoinAttempt} would return at once.
+	 * With {@code join.required}, the result is true only if the cluster has admitted the
+	 * node.
 	 */
 	boolean isJoinAttemptOver();
 

@@ -9,10 +9,20 @@ import org.jspecify.annotations.Nullable;
 public interface ValueLoading {
 
 	/**
-	 * Waits until the node has the cluster's values, or until the join timeout has passed
-	 * since its start. That needs the join and, unless a running instance of the same
-	 * service has sent them, a read of the database in which they are saved. A database
-	 * that refuses the read ends the wait too.
+	 * Waits until the node has joined and has loaded the cluster values.
+	 *
+	 * <p>
+	 * If the values are saved in a database, the node also waits for one of these events:
+	 * <ul>
+	 * <li>It has read the table of values.
+	 * <li>A running instance of the same service has sent the values.
+	 * <li>The database has refused the read, for example because a permission is missing.
+	 * </ul>
+	 *
+	 * <p>
+	 * The wait ends at the latest when the join timeout has passed, counted from the
+	 * start of the node. It does not throw then, so check {@link #unreadTable()}
+	 * afterwards.
 	 */
 	void awaitValues();
 
@@ -20,36 +30,44 @@ public interface ValueLoading {
 	void awaitValueTable();
 
 	/**
-	 * Returns why the node has not read its table of values, or null if it has or has
-	 * none.
+	 * Returns why the node has not yet read the database table that holds the cluster
+	 * values.
+	 * @return the reason, or null if the node has read the table or does not save the
+	 * values in a database
 	 */
 	@Nullable UnreadTable unreadTable();
 
 	/**
-	 * Reads an {@linkplain #unreadTable() unread table} once more, and waits up to five
-	 * seconds for the answer, and for the values from there or from another instance.
+	 * Tries again to read an {@linkplain #unreadTable() unread table}, and waits up to
+	 * five seconds. The wait ends earlier once that read is over and the node has the
+	 * cluster values, either from the table or from another instance of its service.
 	 */
 	void retryValueTable();
 
 	/**
 	 * Tries for three seconds to read the table of values, without starting the node. If
-	 * that starts within ten seconds, it uses the result instead of reading again.
-	 * @return whether the table was read, or there is none
+	 * the node starts within ten seconds after the read, it uses the result instead of
+	 * waiting for another read.
+	 * @return true if the table was read, or if the node does not save the values in a
+	 * database
 	 */
 	boolean prefetchValueTable();
 
 	/**
-	 * Says that values can be changed at any time. If the running node saves them in a
-	 * database, it then creates their table at once or, if it cannot, warns.
+	 * Makes the running node create the database table for the cluster values now, rather
+	 * than at the first change. If that fails, the node raises a warning. Call this
+	 * method if users can change values at any time, so that the problem shows before a
+	 * change is at risk. It has no effect if the values are not saved in a database.
 	 */
 	void requireValueTable();
 
 	/**
-	 * A table of values that could not be read.
+	 * Describes why the database table of the cluster values has not been read.
 	 *
-	 * @param problem what the last attempt has met
-	 * @param isDenied whether the database answers, and refuses the statement
-	 * @param isReplaced whether a running instance of the service has sent the values
+	 * @param problem why the last attempt to read the table has failed
+	 * @param isDenied whether the database is reachable, but refuses the statement
+	 * @param isReplaced whether a running instance of the same service has sent the
+	 * values instead
 	 */
 	record UnreadTable(String problem, boolean isDenied, boolean isReplaced) {
 	}
