@@ -98,7 +98,7 @@ final class HomeFiles {
 		if (!others.isEmpty()) {
 			LOGGER.warn(
 					"This node does not read the cluster values in {} in {}, because they were saved with another"
-							+ " key or without one. If they belong to this environment, stop the"
+							+ " encryption key or without encryption. If they belong to this environment, stop the"
 							+ " node, and rename that file to {}",
 					String.join(" or ", others), this.directory, this.own.path().getFileName());
 		}
@@ -111,8 +111,9 @@ final class HomeFiles {
 			.forEach((other) -> this.warnings.raise(Warning.STATE_UNUSABLE, other.toString(),
 					"This node may use outdated cluster values, because " + other
 							+ " was saved later than its own file,"
-							+ " with another key or without one. If that file belongs to this environment, as after a"
-							+ " rollback of the key, stop the node and copy it to " + this.own.path().getFileName()));
+							+ " with another encryption key or without encryption. That file may belong to this"
+							+ " environment, for example if you have rolled back the encryption key. If it does,"
+							+ " stop the node and copy the file to " + this.own.path().getFileName()));
 	}
 
 	private boolean differsFromOwn(File other) {

@@ -115,8 +115,8 @@ final class MigratingValueStore implements ValueStore {
 	private void setAside(ValueFile file) {
 		String suffix = this.isIgnored ? ".ignored" : ".taken";
 		String outcome = this.isIgnored
-				? "have been ignored, because this node's store or state directory has values of its own, "
-						+ "or the directory has a file of values that could not be used"
+				? "have been ignored. Either this node's database table or state directory already has values, "
+						+ "or the state directory has a file of values that could not be used"
 				: "are now saved in " + this.store;
 		try {
 			file.setAside(suffix);
@@ -124,7 +124,7 @@ final class MigratingValueStore implements ValueStore {
 					suffix);
 		}
 		catch (IOException ex) {
-			LOGGER.warn("The cluster values in {} {}. Delete the file, which this node cannot rename: {}", file,
+			LOGGER.warn("The cluster values in {} {}. Delete the old file. This node failed to rename it: {}", file,
 					outcome, ex.toString());
 		}
 	}

@@ -272,8 +272,9 @@ public final class NodeValues implements ClusterValues, NodeListener {
 			}
 		}
 		catch (GossipException | IllegalStateException ex) {
-			throw new GossipException("The change of '" + key + "' may still take effect, but another spelling of that"
-					+ " key remains. Repeat the request. " + ex.getMessage(), ex);
+			throw new GossipException("The change of '" + key + "' may still take effect, but an old value is still"
+					+ " stored under another spelling of that key, and may override the change."
+					+ " Repeat the request. " + ex.getMessage(), ex);
 		}
 		return new Written(previous, unsaved);
 	}

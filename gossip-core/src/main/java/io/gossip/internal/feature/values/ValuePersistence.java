@@ -90,10 +90,11 @@ public final class ValuePersistence {
 
 	private static final Duration LAST_SAVE_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final String CHOICES = "Set gossip.values.store=jdbc, or put gossip.node.state-directory on a"
-			+ " persistent volume. If another service saves the values, or they need"
-			+ " not last, set gossip.values.store=memory. A service with rare jobs needs a store of its own, for"
-			+ " their last runs.";
+	private static final String CHOICES = "Set gossip.values.store=jdbc to save the values in the database."
+			+ " Alternatively, put gossip.node.state-directory on a persistent volume. If another service saves the"
+			+ " values, or you can afford to lose them, set gossip.values.store=memory. Do not use memory if this"
+			+ " service has a job whose runs are at least five minutes apart, because the service itself must save"
+			+ " when that job last ran.";
 
 	private static final String NOT_LASTING = "This instance saves the cluster values only in the file system of its"
 			+ " container, so they are lost when all instances are replaced. " + CHOICES;
