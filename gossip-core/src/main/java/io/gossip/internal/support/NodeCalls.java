@@ -190,7 +190,8 @@ public final class NodeCalls {
 
 		public static Limit ofCalls() {
 			return new Limit("asynchronous calls", new Semaphore(MAX_CALLS), "The call was refused, because "
-					+ MAX_CALLS + " others wait for this node. Wait for earlier stages before you make more calls");
+					+ MAX_CALLS + " other asynchronous calls are waiting for this node to process them."
+					+ " Wait for earlier calls to complete before you make more");
 		}
 
 		private Runnable releaseOnce(int cost) {

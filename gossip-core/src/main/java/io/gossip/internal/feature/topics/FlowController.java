@@ -332,8 +332,9 @@ final class FlowController {
 		if (!slow.isEmpty()) {
 			if (this.waitPolls++ > 0 && ++this.burstPolls == MAX_WAIT_POLLS - 1) {
 				LOGGER.warn(
-						"A burst on topic '{}' has waited a second for {}, which does not take the"
-								+ " messages as fast. Check the listeners and the load there",
+						"A burst on topic '{}' has waited a second for {}, which accepts messages more slowly"
+								+ " than they are published. If it is too slow, this node stops waiting for it,"
+								+ " and it can lose messages. Check the listeners and the load on that instance",
 						this.topic, String.join(", ", slow.stream().map(Member::name).toList()));
 			}
 			if (this.waitPolls >= MAX_WAIT_POLLS) {
