@@ -34,7 +34,8 @@ public interface Gauges {
 	 * Returns the readings of a gauge of this node's own service, including its own. The
 	 * result is refreshed once per second, and is empty while the node is not running. A
 	 * call may block for up to a second if it is the first for this gauge and
-	 * {@code maxAge}, or the first after an unused minute.
+	 * {@code maxAge}. It may also block if the gauge has not been read with this
+	 * {@code maxAge} for a minute.
 	 * @param maxAge the maximum age of a reading
 	 * @throws IllegalArgumentException if the age is not positive or exceeds
 	 * {@link #LONGEST_MAX_AGE}

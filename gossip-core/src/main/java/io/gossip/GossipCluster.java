@@ -24,11 +24,16 @@ public interface GossipCluster {
 
 	/**
 	 * Returns this node as the other members see it. Once the node has an address, this
-	 * method does not wait for the join, so a seed provider may call it, in Spring
-	 * through an {@code ObjectProvider}. After an early start, the metadata still lacks
-	 * the port of the web server and the labels of contributors.
-	 * @throws IllegalStateException if the node has never been started, except that the
-	 * Spring bean starts it instead
+	 * method does not wait for the join, so a seed provider may call it. A seed provider
+	 * that is a Spring bean must get the cluster from an {@code ObjectProvider}, to avoid
+	 * a circular dependency.
+	 *
+	 * <p>
+	 * If a bean uses the cluster during startup, the node starts before the web server.
+	 * The metadata then does not yet contain the port of the web server or the labels
+	 * from {@code MemberMetadataContributor} beans.
+	 * @throws IllegalStateException if the node has never been started. The Spring bean
+	 * starts the node instead of throwing this exception.
 	 */
 	Member localMember();
 

@@ -59,9 +59,17 @@ public sealed interface NodeEvent extends ClusterEvent {
 	}
 
 	/**
-	 * The other members have gone silent and none is left, or this node has not joined
-	 * through any of its other seeds within the join timeout. It is not published if the
-	 * last other member has left or its process has ended.
+	 * This node is cut off from the cluster. The event is published in two cases:
+	 * <ul>
+	 * <li>The other members have stopped answering, so that this node is the only live
+	 * member in its view.</li>
+	 * <li>This node has seeds other than itself, but has not joined through any of them
+	 * within the join timeout.</li>
+	 * </ul>
+	 *
+	 * <p>
+	 * The event is not published if this node is alone because the last other member has
+	 * left the cluster, or because the process of that member has ended.
 	 */
 	final class Isolated implements NodeEvent {
 

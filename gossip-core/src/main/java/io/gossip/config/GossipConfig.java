@@ -94,10 +94,13 @@ public final class GossipConfig {
 	}
 
 	/**
-	 * Returns the source of this node's certificate, or empty if it has none. The
-	 * {@code options.ciphers} of an SSL bundle apply to every node that is given this
-	 * very object, but not to a wrapper of it, or to other uses of its
-	 * {@link SSLContext}.
+	 * Returns the source of this node's certificate, or empty if it has none.
+	 *
+	 * <p>
+	 * If the source comes from an SSL bundle, it also carries the bundle's {@code
+	 * options.ciphers}. To apply that limit to another node, pass the returned supplier
+	 * to that node's configuration unchanged. The limit is lost if you wrap the supplier
+	 * in another one, or use its {@link SSLContext} directly.
 	 */
 	public Optional<Supplier<SSLContext>> sslContext() {
 		return Optional.ofNullable(this.sslContext);

@@ -19,9 +19,17 @@ public interface NodeStatus {
 	NodePhase phase();
 
 	/**
-	 * Returns whether the other members have gone silent and none is left, or the node
-	 * has not joined through any of its other seeds within the join timeout. A node is
-	 * not isolated if the last other member has left or its process has ended.
+	 * Returns whether this node is cut off from the cluster. That is so in two cases:
+	 * <ul>
+	 * <li>The other members have stopped answering, so that this node is the only live
+	 * member in its view.</li>
+	 * <li>This node has seeds other than itself, but has not joined through any of them
+	 * within the join timeout.</li>
+	 * </ul>
+	 *
+	 * <p>
+	 * This node is not isolated if it is alone because the last other member has left the
+	 * cluster, or because the process of that member has ended.
 	 */
 	boolean isolated();
 
@@ -42,10 +50,15 @@ public interface NodeStatus {
 	int localHealth();
 
 	/**
-	 * Returns the share, from 0 to 1, of the members heard within the last three probe
-	 * intervals whose latest view hash differs from this node's. A change of this node's
-	 * view discards the earlier hashes, unless hashes have recently differed while its
-	 * view was stable. Suspicions do not change a hash.
+	 * Returns the share of members, from 0 to 1, whose view differs from this node's
+	 * view. Members compare their views by exchanging a hash, which suspicions do not
+	 * change. Only the latest hash of each member counts, and only if it arrived within
+	 * the last three probe intervals.
+	 *
+	 * <p>
+	 * When this node's view changes, the hashes received so far are normally discarded,
+	 * because they are outdated. They are kept if the views recently differed even though
+	 * this node's view was not changing, which points to a lasting disagreement.
 	 */
 	double divergence();
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param roundTrips the mean round-trip time of pings to the members of each zone
  * @param updateAges how long recent updates took to reach this node, or null if there
  * were none
- * @param tcpFails the live members to which connections from this node fail or stall, as
- * its warning says
+ * @param tcpFails the live members to which TCP connections from this node fail or stall.
+ * The node also reports these members in a warning.
  */
 public record Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<NodeId>> accusers, List<HeardView> heard,
 		Map<Zone, Duration> roundTrips, @Nullable UpdateAges updateAges, List<NodeId> tcpFails) {
@@ -39,9 +39,9 @@ public record Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<Nod
 	 *
 	 * @param member the member that sent the view hash
 	 * @param viewHash the view hash
-	 * @param divergent whether the member counts towards the divergence: the hash is
-	 * recent, and differs from those that this node has had in the five seconds before it
-	 * arrived
+	 * @param divergent whether the member counts towards the divergence. It counts if its
+	 * hash is recent and does not match this node's hash. A hash also matches if this
+	 * node had the same hash at any time in the five seconds before it arrived.
 	 * @param ago the time since this node received the view hash
 	 */
 	public record HeardView(NodeId member, long viewHash, boolean divergent, Duration ago) {

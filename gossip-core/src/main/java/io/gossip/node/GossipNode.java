@@ -169,8 +169,9 @@ public final class GossipNode implements AutoCloseable {
 	 * @return whether it joined within the timeout
 	 * @throws GossipException.NameConflict if another live process has this node's name
 	 * @throws GossipException.NotTrusted if a seed uses a different key or rejects the
-	 * certificate. The node keeps trying, and this lasts until it has found other
-	 * members, even if it works alone meanwhile
+	 * certificate. The node keeps trying to join. This method throws the exception until
+	 * the node has found other members, even if the node has formed a cluster of its own
+	 * in the meantime.
 	 * @throws GossipException if the node stops first
 	 */
 	public boolean awaitJoined(Duration timeout) {
@@ -230,12 +231,18 @@ public final class GossipNode implements AutoCloseable {
 
 	/**
 	 * Leaves the cluster gracefully, so that the others report {@link MemberEvent.Left}.
-	 * Before that, the node gives up its keys like {@link #drain}, with a timeout of 30
-	 * seconds unless it has been drained, and lets its last messages and values spread
-	 * for up to three gossip intervals. This method returns when the others have
-	 * acknowledged the leave, or after {@link Settings#LEAVE_TIMEOUT}. The sockets stay
-	 * open until the node is halted or closed. If the node is not running, this method
-	 * does nothing.
+	 * If the node is not running, this method does nothing.
+	 *
+	 * <p>
+	 * First, the node gives up its jobs and shard keys as {@link #drain} does, and waits
+	 * up to 30 seconds for running work. If {@code drain} was called earlier, the timeout
+	 * of that call applies instead. The node then lets its last messages and values
+	 * spread for up to three gossip intervals, and announces that it leaves.
+	 *
+	 * <p>
+	 * This method returns when the others have acknowledged the announcement, or after
+	 * {@link Settings#LEAVE_TIMEOUT}. The sockets stay open until the node is halted or
+	 * closed.
 	 */
 	public void leave() {
 		this.runtime.leave();

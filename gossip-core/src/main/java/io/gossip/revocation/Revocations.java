@@ -181,8 +181,9 @@ public final class Revocations implements AutoCloseable {
 	 * Starts polling the store unless that has been done, and waits up to two seconds for
 	 * the first read, or twenty with certificates. Call this before starting the node, so
 	 * that a revoked node does not begin to serve, and no revoked member gets in.
-	 * @throws IllegalStateException if the first read of the store calls this method, as
-	 * it does if it starts the node on demand
+	 * @throws IllegalStateException if the store calls this method during its first read.
+	 * That happens if the store uses the cluster and thereby starts the node, for example
+	 * by calling {@code view()} on the Spring bean.
 	 */
 	public void start() {
 		startPolling();

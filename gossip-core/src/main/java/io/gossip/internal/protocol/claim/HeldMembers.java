@@ -34,8 +34,10 @@ public final class HeldMembers {
 	private static final long DISPUTED_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/**
-	 * If all processes of a zone are killed, their watchers in other zones report at
-	 * least one in this many at once, unless those zones are tiny in comparison.
+	 * A zone counts as being killed if at least one in this many of its members has just
+	 * crashed. When all processes of a zone are killed, the members that watch them from
+	 * other zones immediately report at least that share, unless those zones are tiny in
+	 * comparison.
 	 */
 	private static final int MEMBERS_PER_CRASH = 5;
 

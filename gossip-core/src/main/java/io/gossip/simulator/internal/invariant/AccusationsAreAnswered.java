@@ -115,8 +115,9 @@ final class AccusationsAreAnswered implements Invariant {
 		}
 
 		private void claim(long subject, MemberState state, int incarnation, int claimedInstance) {
-			// A node does not exceed a far version, and after the highest one it begins
-			// again.
+			// Skip two accusations that a node does not answer with a higher incarnation:
+			// one whose incarnation is too far from the node's own to be compared, and
+			// one at the highest incarnation, after which the numbering starts again.
 			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.startId
 					&& !VersionWindow.isFar(incarnation, this.incarnation) && incarnation < WireLimits.MAX_VERSION) {
 				this.accused = Math.max(this.accused, incarnation);

@@ -36,8 +36,40 @@ import io.gossip.simulator.internal.statistics.ObservedNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated node: a host with a process that runs the real protocol. A test injects
- * faults through its methods, and attaches application code to {@link #cluster()}.
+ * A simulated node, which has four parts. A test injects faults through the methods of
+ * this class, and attaches application code to {@link #cluster()}.
+ * <ul>
+ * <li>The <em>host</em> is the machine, with its address, clock and firewall.</li>
+ * <li>The <em>process</em> is one execution of the program on the host.</li>
+ * <li>The <em>engine</em> is the real protocol code. Each process gets a new engine, and
+ * the node counts as running while it has one.</li>
+ * <li>The <em>runtime</em> is the real code between the engine and the application. It is
+ * optional, and is created by {@link #gossipNode()} or {@code install}. Unlike a real
+ * runtime, it outlives the process, so that subscriptions survive a restart. Without a
+ * runtime, the {@link World} drives the engine directly.</li>
+ * </ul>
+ *
+ * <p>
+ * A node is in one of these states:
+ * <ul>
+ * <li><em>Stopped</em>: the host is up and refuses connections, because there is no
+ * process. This is the initial state. {@link #crash()} ends the process at once, and
+ * {@link #leave()} ends it when the node has left the cluster.</li>
+ * <li><em>Vanished</em>: {@link #vanish()} has ended the process and powered off the
+ * host, so that connections time out.</li>
+ * <li><em>Booted</em>: the process exists, but has no engine yet. {@link #start()} and
+ * the restart methods lead from stopped or vanished through this state to running.</li>
+ * <li><em>Running</em>: the engine handles inputs, such as packets. After {@link #slow},
+ * each input takes time, and the others wait in a queue.</li>
+ * <li><em>Paused</em>: the engine exists, but its inputs and timers wait. This state
+ * lasts from {@link #pause()} until {@link #resume()}, the end of a timed pause, or the
+ * end of the process.</li>
+ * </ul>
+ *
+ * <p>
+ * The end of a process discards its queued inputs and its timer. The {@link #epoch()}
+ * grows whenever a process begins or ends, so that an event for an earlier process can be
+ * recognized. Slowness and the settings of the clock and the firewall survive a restart.
  */
 public final class Node implements ObservedNode {
 
@@ -288,7 +320,9 @@ public final class Node implements ObservedNode {
 		return this.runtime.gossipNode();
 	}
 
-	/** Lets the runtime, if there is one, take over the engine, if there is one. */
+	/**
+	 * Lets the runtime take over the engine. Does nothing unless both exist.
+	 */
 	void startRuntime() {
 		if (this.runtime != null && this.engine != null) {
 			start(this.runtime);
@@ -297,7 +331,10 @@ public final class Node implements ObservedNode {
 		}
 	}
 
-	/** Returns once the engine has begun to join, as it does without a runtime. */
+	/**
+	 * Starts the runtime, and runs the simulation until the engine has begun to join. A
+	 * start therefore returns at the same point with and without a runtime.
+	 */
 	private void start(SimulatedRuntime driver) {
 		try {
 			driver.runtime().startAfresh();
@@ -455,8 +492,9 @@ public final class Node implements ObservedNode {
 	}
 
 	/**
-	 * Lets larger frames to this host get stuck, with all that follow them on their
-	 * connection, as on a path with the wrong MTU.
+	 * Sets the size of the largest TCP frame that reaches this host. A larger frame gets
+	 * stuck and blocks all later frames on its connection, as on a path with the wrong
+	 * MTU.
 	 */
 	public void largestFrameBytes(int bytes) {
 		this.largestFrameBytes = bytes;
@@ -692,7 +730,11 @@ public final class Node implements ObservedNode {
 		this.disturbances.add(this.world.nowNanos(), toleratedNanos());
 	}
 
-	/** Records a pause, slowness or stop up to now. Call it before one begins or ends. */
+	/**
+	 * Records the time since the previous call as a disturbance if the process is paused,
+	 * slow, stopped or behind with its inputs. Call it before such a state begins or
+	 * ends.
+	 */
 	private void noteHindrance() {
 		if (!isResponsive() || isSlow() || !this.inputs.isEmpty()) {
 			this.disturbances.add(this.hinderedSinceNanos, toleratedNanos());
@@ -706,14 +748,18 @@ public final class Node implements ObservedNode {
 		return this.disturbances.lengthNanos();
 	}
 
-	/** Returns how long the current or last process may be silent. */
+	/**
+	 * Returns how long the current or last process may go without answering: its
+	 * tolerated pause, but at least two probe intervals.
+	 */
 	public long toleratedNanos() {
 		return Math.max(this.config.get(Settings.TOLERATED_PAUSE).toNanos(),
 				2 * this.config.get(Settings.PROBE_INTERVAL).toNanos());
 	}
 
 	/**
-	 * Returns whether the host may have closed and refused connections of an instance.
+	 * Returns whether other members may have seen the signs of a crash, which are closed
+	 * and refused connections, for the process with the given start id.
 	 */
 	public boolean mayLookCrashed(int ofStartId) {
 		return ofStartId != this.startId || this.refusesConnections || (!isRunning() && !this.hasVanishedRunning);
