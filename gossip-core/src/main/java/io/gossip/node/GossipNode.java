@@ -382,9 +382,10 @@ public final class GossipNode implements AutoCloseable {
 
 		/**
 		 * Makes the node a cluster of one that opens no sockets, ignores its seeds and
-		 * its quorum, and keeps only the cluster values in its state directory. Its
-		 * default name has no address. Everything else, including limits and exceptions,
-		 * is as in a real cluster.
+		 * its quorum, and keeps only the cluster values in its state directory. Unless
+		 * you set a name, the node is named after its service or cluster, without the
+		 * address that a default name normally ends with. Everything else, including
+		 * limits and exceptions, is as in a real cluster.
 		 */
 		public Builder standalone() {
 			this.isStandalone = true;
