@@ -37,7 +37,7 @@ public final class Revocation {
 	static void checkName(String node) {
 		if (node.isEmpty() || !Names.isValid(node)) {
 			throw new IllegalArgumentException(
-					"The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
+					"The name of a node must not be blank. It must have " + Names.RULE + ": '" + node + "'");
 		}
 	}
 

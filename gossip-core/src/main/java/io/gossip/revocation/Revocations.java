@@ -191,7 +191,8 @@ public final class Revocations implements AutoCloseable {
 		if (this.reading == Thread.currentThread()) {
 			first.completeExceptionally(new IllegalStateException("The revocation store needs the running cluster,"
 					+ " but the node must read the revocations before it starts. Do not use localMember(), view(),"
-					+ " cluster values or service discovery in the store. If the member's name is a tag of its meters,"
+					+ " cluster values or service discovery in the store. The store can also use them indirectly,"
+					+ " if its connection pool has meters that you tag with the name from localMember(). In that case,"
 					+ " give each instance its own gossip.node.name, and use that for the tag"));
 		}
 		try {

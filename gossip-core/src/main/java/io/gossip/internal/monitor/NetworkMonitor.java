@@ -126,9 +126,9 @@ public final class NetworkMonitor implements NodeListener {
 		if (finding.passesUdp()) {
 			return member + " reaches this node at its advertised address " + own
 					+ " over UDP, but not over TCP. Its messages and cache evictions do not arrive, so shared caches"
-					+ " here are stale or cleared repeatedly. Publish or allow that port for both TCP and UDP. If it"
-					+ " cannot connect to other instances either, allow outgoing TCP on " + finding.member().host()
-					+ ".";
+					+ " here are stale or cleared repeatedly. Publish or allow that port for both TCP and UDP. If that"
+					+ " member cannot connect to other instances either, allow outgoing TCP on "
+					+ finding.member().host() + ".";
 		}
 		// A sidecar connects from a loopback address, which says nothing about this node.
 		if (!seenAt.host().equals(own.host()) && !seenAt.isLoopback()) {
@@ -170,8 +170,9 @@ public final class NetworkMonitor implements NodeListener {
 		String cause = (nowNanos - this.stalledNanos < AFTER_PAUSE_NANOS)
 				? "This process has paused. Check its CPU limit and garbage collection, or raise"
 						+ " gossip.failure-detection.tolerated-pause."
-				: "It had not paused before the last suspicion, so look for packet loss, for partitions, and for"
-						+ " members that cannot reach " + this.advertised.get() + ".";
+				: "This process did not pause before the last suspicion, so the network is the likely cause. Look for"
+						+ " packet loss, for partitions, and for members that cannot reach " + this.advertised.get()
+						+ ".";
 		this.warnings.raise(Warning.SUSPECTED,
 				"Other members keep suspecting this node although it is running. " + cause + endOf(Warning.SUSPECTED));
 	}

@@ -91,7 +91,7 @@ public record NodeCertificate(SSLContext context, List<String> cipherSuites, Lis
 	private static InvalidSettingException notValidNow(Throwable reason) {
 		return new InvalidSettingException(SETTING,
 				((reason instanceof CertificateExpiredException) ? "a bundle with an expired certificate"
-						: "a bundle with a certificate of the future") + " (" + reason.getMessage() + ")",
+						: "a bundle with a certificate that is not valid yet") + " (" + reason.getMessage() + ")",
 				"must have a certificate that is valid now: renew it, or correct the clock of this host");
 	}
 

@@ -118,8 +118,9 @@ public final class RejectedPeers {
 	public void otherSecret(Address peer, boolean isAsked) {
 		String problem = (this.keys.secret() != null) ? this.keys.secret().problem() : null;
 		String cause = (problem != null)
-				? "this process shares its secret with no other, because " + problem
-						+ ". Make the home writable, or give it such a file."
+				? "this process uses a temporary secret that no other process knows, because " + problem
+						+ ". Make the home writable. Alternatively, provide that file yourself, with the same secret"
+						+ " for both instances and with access only for this user."
 				: "it admits only instances in protected mode that share its user's home directory.";
 		report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), this.own.isEmpty()
 				? "Cannot communicate with " + peer + ": " + cause + WAYS : lacksKey(peer + " has no key"));
@@ -133,7 +134,8 @@ public final class RejectedPeers {
 		if (this.keys.isLocal()) {
 			// This counts as a refusal, because no step of an upgrade is under way.
 			report(peer, DropReason.UNKNOWN_KEY, contact(isAsked),
-					"Cannot communicate with " + peer + ": it does not encrypt, like an isolated test." + WAYS);
+					"Cannot communicate with " + peer + ": it does not encrypt its packets, but this node does."
+							+ " It may be the node of a test." + WAYS);
 		}
 		else {
 			report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),

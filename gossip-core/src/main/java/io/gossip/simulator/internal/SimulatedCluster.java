@@ -241,7 +241,8 @@ public final class SimulatedCluster {
 		int[] sides = nodes().stream().mapToInt(sideOf).distinct().sorted().toArray();
 		if (Arrays.equals(sides, new int[] { 0, 1 })) {
 			throw new IllegalArgumentException(
-					"The sides 0 and 1 separate nobody, because side 0 reaches all nodes: use 1 and 2");
+					"A partition into the sides 0 and 1 has no effect, because nodes on side 0 still reach all nodes."
+							+ " To number the sides, use 1 and 2");
 		}
 		return (placed) -> sideOf.applyAsInt(node(placed.index()));
 	}

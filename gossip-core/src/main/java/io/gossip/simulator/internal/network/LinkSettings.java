@@ -30,8 +30,8 @@ public record LinkSettings(Duration minLatency, Duration latencyMean, Duration l
 	public LinkSettings {
 		if (minLatency.isNegative() || minLatency.compareTo(latencyMean) > 0
 				|| latencyMean.compareTo(latencyTail) > 0) {
-			throw new IllegalArgumentException("latencies must not fall from minimum " + minLatency + " over mean "
-					+ latencyMean + " to tail " + latencyTail);
+			throw new IllegalArgumentException("latencies must satisfy 0 <= minimum <= mean <= tail, but the minimum"
+					+ " is " + minLatency + ", the mean is " + latencyMean + " and the tail is " + latencyTail);
 		}
 		share("loss", loss);
 		share("duplication", duplication);
@@ -39,7 +39,8 @@ public record LinkSettings(Duration minLatency, Duration latencyMean, Duration l
 		share("replay", replay);
 		share("clog", clog);
 		if (reorderingDelay.isNegative() || clogDuration.isNegative() || clogDuration.isZero()) {
-			throw new IllegalArgumentException("a delay must not be negative, and a clog must last");
+			throw new IllegalArgumentException(
+					"reorderingDelay must not be negative, and clogDuration must be positive");
 		}
 		if (bytesPerSecond <= 0) {
 			throw new IllegalArgumentException("bytesPerSecond " + bytesPerSecond + " must be positive");
