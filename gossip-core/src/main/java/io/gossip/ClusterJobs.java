@@ -9,17 +9,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scheduled jobs once per service. Every instance declares its jobs, and each job
- * runs on one of the instances that declare it, which is chosen as described in
- * {@link Ownership}. With Spring Boot, annotate a method with {@code @ClusterScheduled}
- * instead.
+ * Runs scheduled jobs once per service. Every instance declares its jobs with the
+ * {@code schedule} methods. Each job runs on one of the instances that have it. That
+ * instance is the job's owner, and is chosen as described in {@link Ownership}. With
+ * Spring Boot, annotate a method with {@code @ClusterScheduled} instead.
  *
  * <p>
- * The cluster remembers the last run of each job, so a time that falls into a handover or
- * an outage is made up by the next owner. If several times have been missed, one run for
- * the latest makes up all of them. A scheduled run that a crash has interrupted is
- * repeated once, and one that shutdowns interrupt is begun up to 16 times. A job receives
- * its scheduled time, which allows it to be idempotent.
+ * The cluster remembers when each job last ran. If a run is missed during an outage or
+ * while the job moves to another owner, the next owner runs it late. If several runs were
+ * missed, the job runs once, and receives the latest of their scheduled times. A
+ * scheduled run that a crash interrupts is repeated once. A scheduled run that a shutdown
+ * interrupts is also repeated, up to 16 attempts in all. A job receives its scheduled
+ * time, which allows it to be idempotent.
  *
  * <p>
  * Each job runs on a background thread of its own and never overlaps itself. An exception
@@ -44,7 +45,8 @@ public interface ClusterJobs {
 
 	/**
 	 * Declares a job that runs at the times of a calendar, such as a cron expression. If
-	 * the cluster does not remember the job, it waits for its next time.
+	 * the cluster does not remember the job, the job first runs at its next scheduled
+	 * time.
 	 * @param name identifies the job within this node's service; 1 to 200 characters
 	 * without control characters or a space at either end. A renamed job is a new one.
 	 * @param nextTime returns the first scheduled time that is later than its argument,
@@ -63,8 +65,9 @@ public interface ClusterJobs {
 	 * Declares a job whose scheduled times are a fixed duration apart. If the cluster
 	 * does not remember the job, it runs as soon as it has an owner. In all other
 	 * respects, this method is like {@link #schedule}.
-	 * @param initialDelay how long this instance leaves the job to the others, from this
-	 * call or from the join of the node, whichever is later; zero or more
+	 * @param initialDelay how long this instance waits before it can own the job; zero or
+	 * more. The delay counts from this call or from when the node joins, whichever is
+	 * later. Other instances can run the job meanwhile.
 	 * @param rate from 100 ms to a century
 	 */
 	Subscription scheduleAtFixedRate(String name, Duration initialDelay, Duration rate, Consumer<Instant> job);
@@ -89,11 +92,16 @@ public interface ClusterJobs {
 
 	/**
 	 * Asks the owner of a job for one extra run, and waits up to ten seconds until it has
-	 * received the request. The run begins when no other run of the job is going on, and
-	 * serves all requests that have waited for it. It receives the current time, does not
-	 * move the schedule and is never repeated. A waiting request moves with its job, but
-	 * is lost if the owner crashes or has no successor, or if the job is paused. Do not
-	 * call this during startup, when a job may not be declared or have an owner yet.
+	 * received the request. The run begins when no other run of the job is going on. If
+	 * several of these requests are waiting by then, the job runs only once for all of
+	 * them. The run receives the current time, does not move the schedule and is never
+	 * repeated.
+	 *
+	 * <p>
+	 * If the job gets a new owner, a waiting request is forwarded to that owner. The
+	 * request is lost if the owner crashes or has no successor, or if the job is paused.
+	 * Do not call this during startup, when a job may not be declared or have an owner
+	 * yet.
 	 * @param name a job that this instance declares
 	 * @return the owner, which may be this node, or during a handover its successor
 	 * @throws IllegalArgumentException if this instance does not declare the job
@@ -108,9 +116,10 @@ public interface ClusterJobs {
 	 * Like {@link #runNow(String)}, but the job receives the given time, so that it can
 	 * repeat a run that has failed or was skipped. Requests for different times each get
 	 * a run, in the order of their arrival.
-	 * @param time a time from 1970 until now, or null for that at which the run begins
-	 * @throws IllegalArgumentException if the time is outside that range, or is none of
-	 * the times of an annotated cron expression
+	 * @param time the time that the job receives, from 1970 until now. If it is null, the
+	 * job receives the time at which the run begins.
+	 * @throws IllegalArgumentException if the time is outside that range, or does not
+	 * match the cron expression in the job's {@code @ClusterScheduled} annotation
 	 * @throws GossipException.LimitReached if 100 requests for the job are already
 	 * waiting
 	 */
@@ -123,15 +132,15 @@ public interface ClusterJobs {
 	CompletionStage<Member> runNowAsync(String name);
 
 	/**
-	 * Pauses a job in the whole service, and waits up to twelve seconds until that is
-	 * saved and the owner has confirmed it. No run begins after this method has returned,
-	 * but one that is going on finishes. The pause lasts until {@link #resume}, and is
-	 * saved like the {@link ClusterValues}.
+	 * Pauses a job in the whole service, and waits up to twelve seconds until the pause
+	 * is saved and the job's owner has confirmed it. No run begins after this method has
+	 * returned, but a run that has already begun continues. The pause lasts until
+	 * {@link #resume}, and is saved like the {@link ClusterValues}.
 	 * @param name a job that this instance declares
 	 * @throws IllegalArgumentException if this instance does not declare the job
 	 * @throws IllegalStateException if the node has not joined or has left
-	 * @throws GossipException if the owner has not confirmed the pause, which then takes
-	 * effect when it arrives
+	 * @throws GossipException if the owner has not confirmed the pause. The pause is not
+	 * undone, and takes effect on each instance that receives it.
 	 */
 	PauseResult pause(String name);
 
@@ -147,10 +156,13 @@ public interface ClusterJobs {
 	/** A request for a run that has been accepted. */
 	interface Receipt {
 
-		/** Returns the instance that has accepted it. */
+		/** Returns the instance that has accepted the request. */
 		Member owner();
 
-		/** Returns whether another run of the job was going on, for which it waits. */
+		/**
+		 * Returns whether the job was already running when the request was sent. If so,
+		 * the requested run begins only after that run has ended.
+		 */
 		boolean mustWait();
 
 	}
@@ -162,14 +174,15 @@ public interface ClusterJobs {
 		boolean isConfirmed();
 
 		/**
-		 * Returns why it has not, or why the change may not survive a stop of all
-		 * members, or null.
+		 * Returns a description of what went wrong with the pause or resumption, or null
+		 * if nothing did. It says why the job's owner has not confirmed the change, or
+		 * why the change may be lost when all instances stop, or both.
 		 */
 		@Nullable String problem();
 
 		/**
-		 * Returns the latest scheduled time that the pause which has just ended has
-		 * skipped, or null.
+		 * Returns the latest scheduled time that was skipped while the job was paused. It
+		 * is null if no time was skipped, or if the call did not resume a paused job.
 		 */
 		@Nullable Instant skippedTime();
 

@@ -31,19 +31,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses and resumes the jobs of this node's service. A pause is a hidden cluster value,
- * which makes it last. Each instance also {@linkplain JobTerms states} the last change
- * that it obeys, which confirms that change, and holds back a successor that lacks it.
+ * Pauses and resumes the jobs of this node's service. A <em>change</em> is a pause or a
+ * resumption. It is written to a hidden cluster value, which replicates and saves it, and
+ * whose timestamp orders the changes. An instance <em>obeys</em> a change once it has
+ * received the value and none of the job's runs there is <em>starting</em>, which means
+ * permitted but not yet begun.
+ *
+ * <p>
+ * A job is either paused or not, and only a change moves it between these states. Each
+ * instance publishes the timestamp of the last change that it obeys in its
+ * {@link JobTerms}. That timestamp has two uses:
+ * <ul>
+ * <li>It <em>confirms</em> the change. {@code set} writes the value, and waits up to a
+ * second for all instances that have the job. It then waits up to nine more seconds for
+ * the owner, which is the instance that runs the job. An unconfirmed change is not
+ * undone.
+ * <li>It keeps a new owner from ignoring a pause. An instance that sees a later timestamp
+ * than its own begins no run until the value has arrived. See {@link #ifCurrent}.
+ * </ul>
+ *
+ * <p>
  * Any thread may call the methods, unless noted.
  */
 public final class JobPauses {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
-	/** How long all instances have to confirm, since they may disagree on the owner. */
+	/** How long to wait for all instances, because they may disagree on the owner. */
 	private static final Duration INSTANCES_TIMEOUT = Duration.ofSeconds(1);
 
-	/** How much longer the owner has. Together they cover the takeover after a crash. */
+	/**
+	 * How much longer to wait for the owner. The two timeouts together cover a handover
+	 * after a crash.
+	 */
 	private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(9);
 
 	private final String service;
@@ -58,7 +78,7 @@ public final class JobPauses {
 
 	private final Store store;
 
-	/** What this instance has last stated about each job. Only for the node thread. */
+	/** The last change of each job that this instance obeys. Only for the node thread. */
 	private Map<String, JobPause> obeyed = Map.of();
 
 	public JobPauses(GossipConfig config, Scheduler scheduler, NodeCalls calls, JobOwners owners, JobDeclarations jobs,
@@ -71,7 +91,10 @@ public final class JobPauses {
 		this.store = store;
 	}
 
-	/** The names of a service and a job together can exceed the key of a value. */
+	/**
+	 * Returns the id under which a job's pause is stored. It is a hash, because the two
+	 * names together can be too long for the key of a cluster value.
+	 */
 	public static String idOf(String service, String job) {
 		return UUID.nameUUIDFromBytes((service + "\0" + job).getBytes(StandardCharsets.UTF_8)).toString();
 	}
@@ -96,8 +119,10 @@ public final class JobPauses {
 	}
 
 	/**
-	 * Returns what this instance states about its jobs. It obeys a change only once a run
-	 * that was permitted earlier has begun. Only the node thread calls this method.
+	 * Returns the terms that this instance publishes for its jobs, and remembers which
+	 * changes it obeys. While a run is starting, the job keeps its previous change, so
+	 * that no run begins after a pause has been confirmed. Only the node thread calls
+	 * this method.
 	 */
 	public Map<String, JobTerms> terms(Stream<String> declared) {
 		Set<String> starting = this.owners.starting();
@@ -131,7 +156,10 @@ public final class JobPauses {
 				+ ((active.user() != null) ? "the user '" + active.user() + "' on " : "") + active.instance();
 	}
 
-	/** Pauses or resumes a job, and blocks meanwhile. */
+	/**
+	 * Pauses or resumes a job. Blocks until the change is saved and confirmed, or the
+	 * waits have timed out.
+	 */
 	ClusterJobs.PauseResult set(String name, boolean isPaused, @Nullable String user) {
 		if (this.owners.placementOf(name) == null) {
 			throw new IllegalStateException("Cannot " + (isPaused ? "pause" : "resume") + " job '" + name
@@ -154,7 +182,10 @@ public final class JobPauses {
 		return new Result(unconfirmed == null, problem.isEmpty() ? null : problem, skipped);
 	}
 
-	/** Completes the result with the reason if the owner does not confirm. */
+	/**
+	 * Waits for the confirmation of a change. The result is empty if the change is
+	 * confirmed, and otherwise has the reason why it is not.
+	 */
 	private void awaitOwner(Change change, CompletableFuture<Optional<String>> result) {
 		// The next run may be starting by the time that the wait reports its end.
 		AtomicBoolean wasConfirmed = new AtomicBoolean();

@@ -16,21 +16,40 @@ import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster remembers of a job. Records are totally ordered, and each replica
- * keeps the greatest, so that all agree in whatever order the records arrive. Runs on
- * request have a record of their own, so that they leave the schedule alone.
+ * The replicated state of a job: its last run and its next time. Each node keeps the
+ * greatest record by {@link #ORDER}, so that all agree in whatever order the records
+ * arrive. The <em>owner</em> is the instance that currently has the right to run the job.
+ * A record is in one of these stages:
+ * <ul>
+ * <li><b>Declared:</b> the cluster remembers no scheduled run. Any instance that has the
+ * job may write this record, whereas only the owner of the job begins a run.
+ * <li><b>Running:</b> written before the job is called. An owner that finds this record
+ * while nobody runs the job treats the run as interrupted, and repeats or abandons it.
+ * <li><b>Succeeded</b> or <b>failed:</b> the job has returned, has thrown or has exceeded
+ * its timeout. After a timeout, the job may still be executing, which
+ * {@link Details#isGoingOn()} shows.
+ * <li><b>Abandoned:</b> an interrupted run is not repeated, because of a pause or the
+ * limits in {@link Timetable}.
+ * </ul>
+ *
+ * <p>
+ * Each run begins with a new running record, whatever the stage was before. A
+ * <em>requested run</em> is one that somebody starts by hand. Requested runs have a
+ * second record with its own {@link #id()}, so that they do not affect the schedule. Such
+ * a run is never repeated.
  *
  * @param job the name of the job
  * @param stage how far the last run has come
- * @param time the scheduled time of the last run, or when the job was declared
- * @param attempt 1, or more if the run repeats an interrupted one, or 0 if it was
- * requested
- * @param crashes how many of the attempts count as crashes. A run is counted in advance,
- * until its instance is asked to stop.
- * @param revision how often {@code crashes} or {@code next} has been corrected
+ * @param time the scheduled time of the last run, or when the job was declared. For a
+ * requested run it only orders the records, and the job gets {@link #givenTime()}.
+ * @param attempt 1 for a scheduled run, and one more for each repetition. It is 0 in a
+ * declaration and in a requested run.
+ * @param crashes how many attempts count as crashes. A crashed process cannot write, so
+ * each attempt is counted in advance, and {@code stopping()} takes that back.
+ * @param revision grows with each correction, so that the corrected record wins
  * @param runner the name of the instance that ran or declared the job
  * @param started when it did so, by its own clock
- * @param duration how long the last finished or abandoned run took
+ * @param duration how long the run took, or while it is running, the one before it
  * @param next the first scheduled time after {@code time}, or null if there is none or it
  * depends on the end of the run
  * @param details the optional part, which travels at the end of a report
@@ -39,10 +58,16 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		Instant started, Duration duration, @Nullable Instant next, Details details) {
 
 	/**
-	 * Any run beats a declaration, and the earliest declaration wins, because the times
-	 * since then are owed. A later time serves all earlier ones. The last criteria only
-	 * break ties after a partition. Revisions are compared like serial numbers (RFC
-	 * 1982), so that even a forged one has a successor.
+	 * Decides which of two records with the same id is kept:
+	 * <ol>
+	 * <li>A run beats a declaration.
+	 * <li>Of two declarations the earlier wins, so that no scheduled time is lost. Of two
+	 * runs the one for the later time wins, because it replaces all earlier ones.
+	 * <li>A run that has ended beats one that is running.
+	 * <li>The higher attempt wins, and then the later revision. Revisions wrap around
+	 * (RFC 1982), so that even a forged one can be exceeded.
+	 * <li>The other criteria only break ties after a partition.
+	 * </ol>
 	 */
 	public static final Comparator<JobRecord> ORDER = Comparator
 		.comparing((JobRecord record) -> record.stage != Stage.DECLARED)
@@ -69,8 +94,10 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	}
 
 	/**
-	 * Returns the record of a requested run. Its own time only orders such runs.
-	 * @param previous the record of the last requested run, or null
+	 * Returns the record with which a requested run begins.
+	 * @param last the record of the job's schedule
+	 * @param previous the record of the last requested run, which the new one must beat
+	 * @param given the time that the job is to receive, or null for now
 	 */
 	static JobRecord requested(JobRecord last, @Nullable JobRecord previous, @Nullable Instant given, Instant now,
 			String runner) {
@@ -89,7 +116,10 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 				this.started, this.duration, this.next, other);
 	}
 
-	/** Returns a later revision of a failed run, which may have outlasted its timeout. */
+	/**
+	 * Returns the next revision of a failed record, with the cause of the failure.
+	 * @param isGoingOn whether the run has exceeded its timeout, and has yet to return
+	 */
 	JobRecord failedBy(@Nullable String failure, boolean isGoingOn) {
 		return new JobRecord(this.job, this.stage, this.time, this.attempt, this.crashes, this.revision + 1,
 				this.runner, this.started, this.duration, this.next,
@@ -97,8 +127,8 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	}
 
 	/**
-	 * Returns this record of a running job with the failure of the run before it, if any,
-	 * because a job counts as failed until a run succeeds.
+	 * Copies the failure of the previous run into this running record, because a job
+	 * counts as failed until a run succeeds.
 	 */
 	JobRecord after(JobRecord previous) {
 		String failure = switch (previous.stage) {
@@ -111,14 +141,12 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		return with(new Details(this.details.givenTime, failure, false));
 	}
 
-	/**
-	 * Returns this record of the schedule, or that of a requested run that began later.
-	 */
+	/** Returns whichever began later: this scheduled run or a requested one. */
 	JobRecord orLater(@Nullable JobRecord requested) {
 		return (requested != null && !requested.started.isBefore(this.started)) ? requested : this;
 	}
 
-	/** Returns whether the run goes on for as long as its instance works on the job. */
+	/** Returns whether this record says that the job has yet to return. */
 	public boolean isUnfinished() {
 		return this.stage == Stage.RUNNING || this.details.isGoingOn;
 	}
@@ -132,7 +160,10 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		return isRequested() ? requestId(this.job) : this.job;
 	}
 
-	/** No name of a job ends in a space, so this is not the id of another job. */
+	/**
+	 * Returns the id for the requested runs of a job. It cannot be the id of another job,
+	 * because no name ends in a space.
+	 */
 	public static String requestId(String job) {
 		return job + " ";
 	}
@@ -142,14 +173,15 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 				this.crashes, this.revision + 1, this.runner, this.started, this.duration, other, this.details);
 	}
 
-	/** Returns the record of a running job whose instance has been asked to stop. */
+	/** Takes back the crash that was counted in advance, because a shutdown has begun. */
 	JobRecord stopping() {
 		return new JobRecord(this.job, this.stage, this.time, this.attempt, this.crashes - 1, this.revision + 1,
 				this.runner, this.started, this.duration, this.next, this.details);
 	}
 
 	/**
-	 * Returns the record of a run that has ended, without the failure of an earlier one.
+	 * Returns this record with the outcome and duration of its run. The failure that was
+	 * copied from the previous run is removed.
 	 */
 	JobRecord ended(Stage outcome, Instant end, Duration took) {
 		return new JobRecord(this.job, outcome, this.time, this.attempt, this.crashes, this.revision, this.runner,
@@ -168,8 +200,9 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	}
 
 	/**
-	 * Returns the first time for which a run has yet to begin, or null.
-	 * @param isRunning whether the instance that began the last run is still at it
+	 * Returns the first scheduled time that still needs a run, or null. If this run was
+	 * interrupted, that is its own time.
+	 * @param isRunning whether the instance that began this run is still executing it
 	 */
 	public @Nullable Instant dueTime(boolean isRunning) {
 		return (this.stage == Stage.RUNNING && !isRunning) ? this.time : this.next;

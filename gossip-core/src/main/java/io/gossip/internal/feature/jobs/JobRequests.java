@@ -22,9 +22,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings requests for extra runs to the owners of jobs, where they wait for their turn.
- * Only the instance to which a job is assigned accepts one, and it asks its successor
- * like any other sender. Only the node thread calls the methods.
+ * Delivers requests to run a job by hand, and queues them until the job can run. The
+ * <em>assignee</em> is the instance that is to own the job. During a handover, that is
+ * the <em>successor</em>, although the previous owner may still be running the job. A
+ * request is in one of these states:
+ * <ul>
+ * <li><b>Being sent:</b> the sender asks the instance that it believes to own the job.
+ * Only the assignee accepts. Any other instance answers that the job has moved, and the
+ * sender tries again, up to {@code MAX_ATTEMPTS} attempts in all. The request fails if
+ * the job is paused or has no owner, if the queue is full, or if no answer arrives.
+ * <li><b>Waiting:</b> the request is in the job's queue, in the order of arrival. Equal
+ * requests are merged. The request leaves the queue when {@link JobRunner} takes it for a
+ * run, and is dropped if the job is paused.
+ * <li><b>Being forwarded:</b> the job is no longer assigned to this instance, which
+ * therefore sends each waiting request to the successor, as if it were new. If the
+ * successor does not confirm a request, this instance logs a warning and forgets it.
+ * </ul>
+ *
+ * <p>
+ * The queues are only in memory, so a crash loses them. Only the node thread calls the
+ * methods.
  */
 public final class JobRequests {
 
@@ -32,13 +49,19 @@ public final class JobRequests {
 
 	private static final String REMEDY = ". Ask while the application is in service, and not during its startup";
 
-	/** The limit for each job. */
+	/** How many requests can wait for each job. */
 	private static final int MAX_WAITING = 100;
 
-	/** While a job moves, its instances disagree on the owner for a moment. */
+	/**
+	 * The delay between attempts. During a handover, the instances disagree on the owner
+	 * for a moment.
+	 */
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
-	/** Together they take less time than a leaving node waits for its last messages. */
+	/**
+	 * How often a request is attempted. The delays between all attempts add up to less
+	 * than the time for which a leaving node waits for its last messages.
+	 */
 	private static final int MAX_ATTEMPTS = 36;
 
 	private final Scheduler scheduler;
@@ -103,7 +126,11 @@ public final class JobRequests {
 		}
 	}
 
-	/** A successor takes requests even while it waits for the previous owner. */
+	/**
+	 * Returns the instance to ask, or throws if the job is paused or has no owner. If
+	 * this instance is the successor, it asks itself, even while it waits for the
+	 * previous owner.
+	 */
 	private Member findOwner(JobRequest request, JobOwners.Placement placement) {
 		String job = request.job();
 		JobPause pause = this.overview.pauses().of(job);
@@ -163,6 +190,7 @@ public final class JobRequests {
 		return placement != null && placement.isAssignedHere();
 	}
 
+	/** Removes and returns the oldest waiting request of a job, or returns null. */
 	public @Nullable JobRequest take(String job) {
 		Set<JobRequest> requests = this.waiting.get(job);
 		if (requests == null) {
@@ -177,8 +205,9 @@ public final class JobRequests {
 	}
 
 	/**
-	 * Gives up the requests that cannot run here. One that waited for its job to come
-	 * back, or for the end of a pause, would run at a surprising time.
+	 * Drops the waiting requests of paused jobs, and forwards those of jobs that are no
+	 * longer assigned here. If such a request stayed in the queue, it would run at a
+	 * surprising time.
 	 */
 	public void review() {
 		for (String job : List.copyOf(this.waiting.keySet())) {
@@ -194,8 +223,9 @@ public final class JobRequests {
 	}
 
 	/**
-	 * Nobody could serve a request during a run here, or while this node recovers from a
-	 * stall.
+	 * Returns whether the requests of a job without an assignee stay here for now. They
+	 * stay during a run on this instance, and while this node is about to become a
+	 * candidate, for example after a stall. Nobody could serve them yet.
 	 */
 	private boolean awaitsSuccessor(String job) {
 		JobOwners.Placement placement = this.owners.placementOf(job);
@@ -218,7 +248,10 @@ public final class JobRequests {
 		attemptOnceAssigned(request, accepted, 1);
 	}
 
-	/** A successor that has just started needs a moment to become a candidate. */
+	/**
+	 * Forwards a request once its job has an assignee, or the attempts are used up. A
+	 * successor that has just started needs a moment to become a candidate.
+	 */
 	private void attemptOnceAssigned(JobRequest request, CompletableFuture<ClusterJobs.Receipt> accepted, int attempt) {
 		JobOwners.Placement placement = this.owners.placementOf(request.job());
 		if (placement != null && placement.assignee() == null && attempt < MAX_ATTEMPTS) {

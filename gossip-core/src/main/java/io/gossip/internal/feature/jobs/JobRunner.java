@@ -20,14 +20,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which of the jobs that this node owns are due, during one of its runs. The node
- * thread decides, and each job's lane evaluates its schedule.
+ * Decides when the jobs that this node owns have to run, and hands those runs to
+ * {@code JobRuns}. Each start of the node creates a new runner.
+ *
+ * <p>
+ * A job's <em>lane</em> executes the application's code for that job, one task at a time.
+ * A schedule is such code, so each decision takes three steps on two threads:
+ * <ol>
+ * <li>On the node thread, {@link #check} finds the jobs that need a decision. These are
+ * the jobs without a {@link JobRecord}, and the idle jobs that this node owns whose
+ * record has changed or whose next time has come.
+ * <li>In the lane, {@code evaluate} asks the {@link Timetable} for the next record.
+ * <li>On the node thread, {@code apply} declares the job, begins a run, abandons an
+ * interrupted run or corrects the next time. It discards the result if the record or the
+ * pause has changed meanwhile, the job was withdrawn, or the node is no longer a member.
+ * </ol>
+ *
+ * <p>
+ * A job is <em>pending</em> from the first step until the third, and {@link #check} skips
+ * it, so that it has at most one evaluation at a time. It stays pending for ten more
+ * seconds if its schedule throws or its first record is refused. Otherwise the job is
+ * <em>running</em> or <em>idle</em>, which the {@link JobHost} knows.
+ *
+ * <p>
+ * A run that was requested by hand needs no evaluation, and begins in the first step. No
+ * run begins while the job is paused, or while another instance knows a later pause or
+ * resumption.
  */
 public final class JobRunner {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
-	/** A job whose record has expired is declared again, but not with an expired date. */
+	/**
+	 * The greatest age of the time in a new declaration. A job whose record has expired
+	 * is declared again, and the new record must not be expired too.
+	 */
 	private static final Duration MAX_DECLARED = Duration.ofDays(1);
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -79,7 +106,11 @@ public final class JobRunner {
 		}
 	}
 
-	/** The schedule and requests take turns, so that neither starves the other. */
+	/**
+	 * Begins a requested run of an idle job, or has its schedule evaluated. The two take
+	 * turns, so that neither starves the other. The records of runs that their instance
+	 * did not finish are corrected first.
+	 */
 	private void serve(Declaration job, Plan plan, JobRecord last, String runner) {
 		abandonInterruptedRequest(job);
 		JobPause pause = this.host.pauseOf(job.name());
@@ -112,7 +143,8 @@ public final class JobRunner {
 	}
 
 	/**
-	 * Corrects the record of a run that outlasted its timeout until its process ended.
+	 * Records that a timed-out run is no longer executing, and returns whether that was
+	 * necessary. It is necessary if the process ended before the job returned.
 	 */
 	private boolean endTimedOutRun(String id) {
 		JobRecord run = this.host.recordOf(id);
@@ -150,7 +182,10 @@ public final class JobRunner {
 		this.runs.onStopRequested();
 	}
 
-	/** Runs in the job's lane. */
+	/**
+	 * Computes the job's next record, and passes it to the node thread. Runs in the job's
+	 * lane.
+	 */
 	private void evaluate(Declaration job, Plan plan, @Nullable JobRecord last, JobPause pause, String runner) {
 		Instant now = this.scheduler.now();
 		Instant declared = Collections.max(List.of(job.declared(), this.started, now.minus(MAX_DECLARED)));
@@ -166,6 +201,7 @@ public final class JobRunner {
 		}
 	}
 
+	/** Acts on the result of an evaluation, unless it is outdated. */
 	private void apply(Declaration job, Plan plan, @Nullable JobRecord last, JobPause pause, JobRecord next) {
 		plan.isPending = false;
 		this.host.updateSoon();

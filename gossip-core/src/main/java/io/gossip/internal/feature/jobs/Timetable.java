@@ -9,8 +9,31 @@ import io.gossip.internal.text.SettingTexts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduled times of a job, and what follows from them for its record. The methods
- * that compute times call the application's function, so they run in the job's lane.
+ * Computes the scheduled times of a job, and from them its next {@link JobRecord}. A
+ * timetable is a calendar (such as a cron expression), a fixed rate or a fixed delay. It
+ * has no state of its own. Given the last record, {@code advance} applies these rules:
+ * <ul>
+ * <li><b>Repeat.</b> A record that is still running belongs to an interrupted run. The
+ * run begins again, for the latest scheduled time that has come.
+ * <li><b>Abandon.</b> An interrupted run is not repeated after {@code MAX_CRASHES}
+ * crashes or {@code MAX_ATTEMPTS} attempts. It is also abandoned if the job is paused,
+ * or if the repetition would be for a later time that a pause has skipped.
+ * <li><b>Skip.</b> Scheduled times up to the end of the last pause get no run. Neither do
+ * past times that exist only because a calendar was changed.
+ * <li><b>Wait.</b> If no time is due or the job is paused, only the record's next time is
+ * corrected.
+ * <li><b>Run.</b> Otherwise a run begins. If several times were missed, the job runs
+ * once, for the latest of them.
+ * </ul>
+ *
+ * <p>
+ * A calendar first runs at its first time after the job was declared. A fixed rate or
+ * delay first runs at once. A fixed delay counts from the end of the last run, so it
+ * never has more than one time due.
+ *
+ * <p>
+ * The methods that compute times can call the application's function, so they run in the
+ * job's <em>lane</em>, which executes the application's code for that job.
  */
 public abstract class Timetable {
 
@@ -18,8 +41,9 @@ public abstract class Timetable {
 	private static final int MAX_CRASHES = 2;
 
 	/**
-	 * Enough for a run to be stopped on every instance of a deployment. Without a limit,
-	 * a job that makes liveness probes fail would move on for ever.
+	 * How often an interrupted run can begin. That is enough for a deployment to stop it
+	 * on one instance after another. Without a limit, a job that makes liveness probes
+	 * fail would move between instances for ever.
 	 */
 	private static final int MAX_ATTEMPTS = 16;
 
@@ -45,10 +69,15 @@ public abstract class Timetable {
 	/** Returns the first scheduled time of a job that has never run. */
 	abstract @Nullable Instant first(Instant declared);
 
-	/** Returns the last scheduled time that has come, given one that has. */
+	/**
+	 * Returns the latest scheduled time that is not after {@code now}.
+	 * @param due a scheduled time that is not after {@code now}, where the search begins
+	 */
 	abstract Instant latest(Instant due, Instant now);
 
-	/** Returns whether the first run sets the phase of all later times. */
+	/**
+	 * Returns whether a new job runs at once, and counts its later times from that run.
+	 */
 	abstract boolean beginsAtOnce();
 
 	static String format(Duration duration) {
@@ -64,7 +93,7 @@ public abstract class Timetable {
 	void checkRequested(JobRequest request, Instant time) {
 	}
 
-	/** Returns whether the next few times are at least so far apart. */
+	/** Returns whether the next three scheduled times are at least {@code gap} apart. */
 	boolean isSpacedBy(Duration gap, Instant now) {
 		Instant time = first(now);
 		try {
@@ -104,24 +133,27 @@ public abstract class Timetable {
 	}
 
 	/**
-	 * Adds a next time that depends on the end of a run, so that the job becomes overdue
-	 * even if no owner follows. Any thread may call it.
+	 * Returns the record of an ended run, with its next time if that depends on the end.
+	 * The job can then become overdue even if it gets no other owner. Any thread may call
+	 * this method.
 	 */
 	JobRecord onEnded(JobRecord run) {
 		return run;
 	}
 
 	/**
-	 * Returns from when a run makes its job overdue. Any thread may call it.
-	 * @param due the first scheduled time that has not been served
+	 * Returns the time from which a job is overdue if its run is still going on, or null.
+	 * Any thread may call this method.
+	 * @param due the first scheduled time that still needs a run
 	 */
 	@Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
 		return due;
 	}
 
 	/**
-	 * Returns the record that the owner of a job has to write now. It is that of a
-	 * running job if a run is due, and equal to the last one if there is nothing to do.
+	 * Returns the record that the owner of a job has to write now. It is a running record
+	 * if a run is due, and equals the last record if there is nothing to do. The class
+	 * comment lists the rules.
 	 * @param last the last record, whose run is not going on anywhere
 	 * @param declared since when this instance has known the job
 	 */
@@ -163,7 +195,10 @@ public abstract class Timetable {
 		return run.withNext(nextAfter(run));
 	}
 
-	/** The run counts as ending now, so that a fixed delay passes before the next. */
+	/**
+	 * Returns the record of an abandoned run. The run counts as ending now, so that a
+	 * fixed delay passes before the next run.
+	 */
 	private JobRecord abandon(JobRecord last, Instant time, Instant now) {
 		Duration took = Duration.ofMillis(Math.max(0, Duration.between(last.started(), now).toMillis()));
 		JobRecord run = new JobRecord(last.job(), JobRecord.Stage.ABANDONED, time, last.attempt(), last.crashes(), 0,
@@ -230,7 +265,7 @@ public abstract class Timetable {
 
 	}
 
-	/** Unlike a calendar in code, it knows all its past times. */
+	/** A cron expression, which unlike a calendar in code knows all its past times. */
 	private static final class Cron extends Calendar {
 
 		private final String description;
@@ -245,7 +280,10 @@ public abstract class Timetable {
 			return this.description;
 		}
 
-		/** An expression without any time is for a job that runs only on request. */
+		/**
+		 * Rejects a time that does not match the expression. An expression without any
+		 * time accepts all times, because its job is only run by hand.
+		 */
 		@Override
 		void checkRequested(JobRequest request, Instant time) {
 			Instant first = next(Instant.EPOCH.minusSeconds(1));
@@ -297,8 +335,9 @@ public abstract class Timetable {
 	private static final class FixedDelay extends FixedRate {
 
 		/**
-		 * No run misses a time, however long it takes, but one that hangs must be
-		 * noticed.
+		 * How much longer than usual a run may take, in addition to the delay, before its
+		 * job is overdue. With a fixed delay, a long run misses no scheduled time, but a
+		 * run that hangs must still be noticed.
 		 */
 		private static final Duration GRACE_PERIOD = Duration.ofMinutes(10);
 
