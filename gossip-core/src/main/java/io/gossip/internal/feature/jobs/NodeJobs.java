@@ -79,8 +79,9 @@ public final class NodeJobs implements ClusterJobs {
 		checkMinimum(job, what, period, MIN_PERIOD);
 		if (period.compareTo(MAX_PERIOD) > 0) {
 			throw new IllegalArgumentException("The " + what + " of the job '" + job + "' is more than a century."
-					+ " A job cannot run just once after a start, because its period applies to the whole service,"
-					+ " across restarts. Give it a real period, or do the work at the start of each instance");
+					+ " Set the period at which the job should repeat. If you want work to run once after each startup,"
+					+ " do it in the startup code of each instance instead. A very long period cannot achieve that,"
+					+ " because a job's period applies to the whole service and continues across restarts");
 		}
 	}
 

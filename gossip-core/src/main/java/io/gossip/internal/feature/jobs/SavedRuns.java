@@ -129,9 +129,10 @@ public final class SavedRuns {
 		else if (!job.timetable().beginsAtOnce() && !wasRequested(job, due)) {
 			this.warnings.raise(Warning.JOB_MISSED, job.name(),
 					"No run of " + job + " for " + due
-							+ " or later is known to have finished. It is not made up, because the saved record is more"
-							+ " than an hour overdue and may be outdated, as after a restored backup. If that run is"
-							+ " missing, request it with its time.");
+							+ " or later is known to have finished. The job does not run late for that time, because"
+							+ " the saved record is more than an hour overdue and may be outdated, for example after a"
+							+ " restored backup. Check whether that run has happened. If it has not, request it by hand"
+							+ " with its scheduled time.");
 		}
 	}
 
