@@ -16,7 +16,19 @@ import io.gossip.internal.feature.jobs.JobRecord;
 import io.gossip.internal.feature.jobs.JobTerms;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the jobs' side of the {@link WorkPermits} and its {@link Assignment}. */
+/**
+ * Adapts {@link WorkPermits} to {@link JobOwners}, the interface through which the jobs
+ * package asks who owns a job. A <em>placement</em> answers that question for one job: to
+ * which instance the job is assigned, and whether that instance may run it yet.
+ *
+ * <p>
+ * This class has no state of its own. It translates a job's name into a {@link Key}, and
+ * reads the current {@link Assignment}. While this node is not a member, there is no
+ * assignment and therefore no placement. A placement keeps the assignment from which it
+ * was created, so its answers agree with each other, but do not follow later changes.
+ *
+ * @param permits the source of the assignment and of the work that is running here
+ */
 record JobPlacements(WorkPermits permits) implements JobOwners {
 
 	@Override
@@ -59,6 +71,7 @@ record JobPlacements(WorkPermits permits) implements JobOwners {
 		this.permits.changed();
 	}
 
+	/** The placement of one job under one assignment. */
 	record OfJob(Assignment assignment, Key job) implements Placement {
 
 		@Override
@@ -95,7 +108,11 @@ record JobPlacements(WorkPermits permits) implements JobOwners {
 										&& isDelayed(rival.member(), rival.ownershipState().delayed())));
 		}
 
-		/** An instance that waits for its table lists all its jobs as delayed. */
+		/**
+		 * Returns whether an instance is waiting for the initial delay of this job. An
+		 * instance that cannot read its table of cluster values yet lists all its jobs as
+		 * delayed, so its list is ignored.
+		 */
 		private boolean isDelayed(Member instance, Set<Key> delayed) {
 			return delayed.contains(this.job) && !instance.metadata().containsKey(ServiceMetadata.VALUES);
 		}

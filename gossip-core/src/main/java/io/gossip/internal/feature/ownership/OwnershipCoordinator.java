@@ -256,6 +256,13 @@ public final class OwnershipCoordinator implements WorkPermits.Coordinator, JobH
 		this.updates.request();
 	}
 
+	/**
+	 * Derives everything again. The order matters, here and in {@link #assign}: the
+	 * declared scopes and the settled peers determine the eligibility, that determines
+	 * the assignment, and the assignment must be in force before the busy keys are
+	 * reported and jobs are started, so that no work begins on a key that was reported as
+	 * free.
+	 */
 	private void update() {
 		long nowNanos = this.scheduler.nanoTime();
 		if (this.isMember) {

@@ -16,12 +16,47 @@ import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node is a candidate for keys while it is running. Before it
- * becomes one, it must be <em>established</em>, which means that it has heard from every
- * instance that may hold keys. An established peer can confirm that with its roster.
- * Without one, this node waits for the settling time, in which it would hear of any other
- * instance, and a cluster whose members have all just started waits until an older one
- * would have found it. Only the node thread calls the methods.
+ * Decides whether this node is a <em>candidate</em>, which is an instance to which keys
+ * can be assigned. Only the node thread calls the methods.
+ *
+ * <p>
+ * A node must first be <em>established</em>, which means that it has heard from every
+ * instance that may hold keys. An established peer sends its <em>roster</em>, the list of
+ * those instances, so that this node can check that it sees them all. Without such a
+ * peer, this node waits for the <em>settling time</em>, in which it would hear of any
+ * other instance. If all members have just started, an older cluster may be running
+ * elsewhere. A node whose address that cluster may know also waits for as long as that
+ * cluster needs to contact it. With a quorum, a node also needs a {@link QuorumLease},
+ * which lasts while enough instances answer.
+ *
+ * <p>
+ * A node begins as {@code UNUSED}. Once the application uses ownership or jobs,
+ * {@link #decide} applies these rules in order, so one call can pass through several
+ * states:
+ * <ol>
+ * <li>If ownership is disabled, the node is {@code DECLINED}, and stays so.</li>
+ * <li>The first call moves it to {@code SETTLING}. So does a <em>stall</em>, a gap
+ * between two calls that exceeds the tolerated pause, unless the node
+ * {@linkplain #isSolitary is solitary}.</li>
+ * <li>It is {@code NO_QUORUM} while it has no lease, otherwise {@code NO_SNAPSHOT} while
+ * it has not received the cluster's state, and otherwise {@code NO_SEED_ADDRESS} while it
+ * waits for a seed to resolve. When none of these applies any more, it returns to
+ * {@code SETTLING}.</li>
+ * <li>It stays {@code SETTLING} until its peers have confirmed a new report, no roster
+ * lists an instance that it cannot see, and either a peer is established or the waiting
+ * times above are over.</li>
+ * <li>An established node is {@code DRAINING} once it shuts down, and otherwise
+ * {@code UNAVAILABLE} while the view says that it is not available. When it is available
+ * again, it moves to {@code CONFIRMING}.</li>
+ * <li>From {@code SETTLING} or {@code CONFIRMING}, it becomes {@code ELIGIBLE} when its
+ * peers have confirmed a report that was sent since it entered that state.</li>
+ * </ol>
+ *
+ * <p>
+ * Only an {@code ELIGIBLE} node is a candidate. Each entry into that state begins a new
+ * <em>term</em>, by which a watch notices that its ownership was interrupted. A decision
+ * expires with the lease and, unless the node is solitary, after the tolerated pause. A
+ * thread that wakes up from a stall therefore cannot act on an old decision.
  */
 final class OwnershipEligibility {
 
@@ -62,9 +97,10 @@ final class OwnershipEligibility {
 
 	private int members;
 
+	/** When the settling time ends. It only moves forward. */
 	private long settledNanos;
 
-	/** Until then, this node's cluster is so young that an older one may yet find it. */
+	/** Until when an older cluster may still find this newly started one. */
 	private long foundNanos;
 
 	private long usedNanos;
@@ -92,7 +128,10 @@ final class OwnershipEligibility {
 		this.foundNanos = this.startedNanos;
 	}
 
-	/** Returns the settling time, and with a quorum also that in which a lease ends. */
+	/**
+	 * Returns how long to wait before taking over from an instance that does not answer:
+	 * the settling time plus, with a quorum, the duration of a lease.
+	 */
 	static long takeoverNanos(GossipConfig config) {
 		int intervals = (config.get(Settings.QUORUM) > 1) ? QuorumLease.INTERVALS : 0;
 		return config.get(Settings.SETTLING_TIME)
@@ -184,11 +223,16 @@ final class OwnershipEligibility {
 		}
 	}
 
+	/** Enters a waiting state, and asks all peers for a new confirmation. */
 	private void ask(State waiting) {
 		this.state = waiting;
 		this.askedVersion = this.peers.askAll();
 	}
 
+	/**
+	 * Returns whether this node may leave {@code SETTLING} now. In contrast,
+	 * {@link State#isEstablished()} tells whether a state comes after that step.
+	 */
 	private boolean isEstablished(long nowNanos) {
 		return this.peers.haveConfirmed(nowNanos, this.askedVersion) && this.peers.findBetterInformed() == null
 				&& (this.peers.isAnyEstablished() || nowNanos - settledNanos() >= 0);
@@ -251,7 +295,10 @@ final class OwnershipEligibility {
 		return !this.isFindable && this.members <= 1;
 	}
 
-	/** The states of a node. In those from {@link #UNAVAILABLE} on, it is established. */
+	/**
+	 * The states of a node. Their order matters, because a node is established in
+	 * {@link #UNAVAILABLE} and in all states that are declared after it.
+	 */
 	enum State {
 
 		UNUSED("it uses neither ownership nor scheduled jobs"),

@@ -6,9 +6,29 @@ import io.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exchange of reports with one start of another member, which is an instance of this
- * node's service or one of its {@linkplain JobRecordBackups backups}. All versions but
- * {@link #heardVersion} are those of this node's reports.
+ * What this node remembers about its exchange of reports with one <em>peer</em>. A peer
+ * is one start of another member, which is an instance of this node's service or one of
+ * its {@linkplain JobRecordBackups backups}. {@link Peers} describes the exchange, and
+ * updates the fields.
+ *
+ * <p>
+ * {@link #heardVersion} is a version of the peer's reports. All other versions refer to
+ * this node's counter. Three of them mark what the peer needs, and never decrease:
+ * {@link #metVersion} is at most {@link #fullVersion}, which is at most
+ * {@link #dueVersion}. The peer's answers set {@link #confirmedVersion}, whose position
+ * gives the state:
+ * <ul>
+ * <li>Below {@link #fullVersion}, the peer is <em>behind</em>, and gets full
+ * reports.</li>
+ * <li>From there to below {@link #dueVersion}, it is still behind, but gets only the job
+ * records that this node has written since the confirmed version.</li>
+ * <li>From {@link #dueVersion} on, it is up to date, until this node raises that
+ * version.</li>
+ * </ul>
+ *
+ * <p>
+ * A peer that is behind is also <em>silent</em> once two reports in a row are unanswered.
+ * {@link #forgedVersion} is outside this order, and is normally 0.
  */
 final class Peer {
 
@@ -26,8 +46,9 @@ final class Peer {
 	final boolean isBackup;
 
 	/**
-	 * The version at which this node met the peer. What it had claimed before needs no
-	 * confirmation, because the newcomer asks before it takes anything.
+	 * The version at which this node met the peer. The peer need not confirm that this
+	 * node became a candidate before that version, because a new peer asks this node
+	 * before it takes any key.
 	 */
 	final long metVersion;
 
@@ -38,6 +59,7 @@ final class Peer {
 	/** The peer's last ownership state, or null before its first report. */
 	@Nullable OwnershipState heard;
 
+	/** The version of the peer's last report that this node has applied. */
 	long heardVersion;
 
 	/** This node's current ownership state for the peer. */
@@ -52,6 +74,10 @@ final class Peer {
 	/** The version that the peer has to confirm. */
 	long dueVersion;
 
+	/**
+	 * The version of this node's last report that the peer has applied. It can decrease
+	 * if the peer has forgotten this node.
+	 */
 	long confirmedVersion;
 
 	/**
@@ -67,6 +93,7 @@ final class Peer {
 	/** When the last report with the ownership state was sent. */
 	long fullSentNanos;
 
+	/** Whether the peer is waiting for a confirmation from this node. */
 	boolean wantsReply;
 
 	/** The member through which reports also travel, or null if the direct way works. */
@@ -97,7 +124,7 @@ final class Peer {
 		return !this.isBackup && (Role.of(this.member).takesPart() || !ownershipState().scopes().isEmpty());
 	}
 
-	/** Returns whether this node cannot do without the peer's confirmation. */
+	/** Returns whether this node must wait for the peer's confirmation. */
 	boolean isAwaited(long nowNanos) {
 		return takesPart() || (this.heard == null && nowNanos - this.metNanos < FIRST_ANSWER_NANOS);
 	}
@@ -115,7 +142,10 @@ final class Peer {
 		return isBehind() && this.unanswered > 1;
 	}
 
-	/** Only one report waits for its confirmation at a time, so that changes add up. */
+	/**
+	 * Returns whether to send or repeat a report now. While a report is unanswered,
+	 * further changes wait for its repetition, so that they travel together.
+	 */
 	boolean isReportDue(long nowNanos) {
 		int doublings = Math.min(this.unanswered - 1, takesPart() ? 2 : 7);
 		return isBehind() && (this.unanswered == 0 || nowNanos - this.sentNanos >= RETRY_NANOS << doublings);

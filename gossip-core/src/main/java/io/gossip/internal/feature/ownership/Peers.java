@@ -22,10 +22,42 @@ import io.gossip.internal.feature.jobs.JobRecordTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges ownership states and the records of jobs with the other instances of this
- * node's service, and records with its backups. A node that takes part repeats each
- * report until it is confirmed. Any other node only answers. Only the node thread calls
- * the methods.
+ * Exchanges reports with this node's <em>peers</em>, which are the other instances of its
+ * service and the backups of its job records. A <em>report</em> carries job records and,
+ * except for a backup, the {@link OwnershipState}, which says what keys the sender wants
+ * and holds. A node <em>takes part</em> if it uses ownership or jobs, and then repeats
+ * its reports until they are confirmed. Any other node only answers. Only the node thread
+ * calls the methods.
+ *
+ * <p>
+ * One counter gives a <em>version</em> to each report and to each change that needs a
+ * confirmation. A peer that confirms a version has therefore received every earlier
+ * change that was meant for it. {@link Peer} gives the order of the versions. For
+ * example:
+ * <ol>
+ * <li>The peer has confirmed version 5. This node's ownership state changes, so the
+ * peer's full and due versions become 8.</li>
+ * <li>This node sends report 9, whose <em>base</em> is the confirmed version, 5. As the
+ * base is below the full version, the report is <em>full</em>: it has the ownership state
+ * and all records. Otherwise it would have only the records written since 5.</li>
+ * <li>The peer applies the report, and answers with a report that confirms 9. It would
+ * ignore a report that was overtaken, or whose base it has not reached. In both cases,
+ * its answer confirms the version that it really has, which becomes the next base.</li>
+ * </ol>
+ *
+ * <p>
+ * A peer is in one of three states:
+ * <ul>
+ * <li><em>Present</em>, from when this node finds it in the view or gets its report. Only
+ * present peers are sent reports.</li>
+ * <li><em>Gone</em>, when it is no longer a live member in a reachable zone, but may
+ * still hold keys. For the settling time, it blocks {@link #haveConfirmed} and
+ * {@link #respectedVersion} for the versions that it has not confirmed. It also remains a
+ * rival, so this node is not granted the keys that the peer may hold. If the same start
+ * of the member returns in that time, it is present again with its versions.</li>
+ * <li>Forgotten, after the settling time. A peer that cannot hold keys skips the gone
+ * state, and so does a member that is no longer a backup.</li>
+ * </ul>
  */
 final class Peers {
 
@@ -53,7 +85,8 @@ final class Peers {
 	private final Map<String, Long> written = new TreeMap<>();
 
 	/**
-	 * The roster stays the same object while it is equal, which makes comparisons cheap.
+	 * The present and gone peers that take part. The set is replaced only when its
+	 * content changes, which makes comparisons cheap.
 	 */
 	private Set<NodeId> roster = Set.of();
 
@@ -73,7 +106,7 @@ final class Peers {
 	}
 
 	/**
-	 * Follows the view.
+	 * Updates the peers from the current view.
 	 * @param takesPart whether to contact all instances of the service
 	 * @param hasJobs whether to contact its backups too
 	 */
@@ -133,6 +166,7 @@ final class Peers {
 		});
 	}
 
+	/** Makes the reports to a peer full until it confirms one of them. */
 	private void tellEverything(Peer peer) {
 		peer.fullVersion = nextVersion();
 		peer.dueVersion = peer.fullVersion;
@@ -143,7 +177,7 @@ final class Peers {
 		this.gone.removeIf((peer) -> nowNanos - peer.settledNanos >= 0);
 	}
 
-	/** Returns a version that only the reports from now on reach. */
+	/** Returns a new version, which is higher than that of every report sent so far. */
 	long nextVersion() {
 		return ++this.version;
 	}
@@ -179,7 +213,8 @@ final class Peers {
 		if (peer.forgedVersion != 0) {
 			tellEverything(peer);
 		}
-		// A base is unknown if this node had given the sender up, and the reply says so.
+		// Ignore a report that was overtaken, or whose base is unknown because this node
+		// had forgotten the sender. The reply tells the sender which base to use.
 		if (report.base() > peer.heardVersion
 				|| (report.base() < peer.heardVersion && report.version() <= peer.heardVersion)) {
 			return;
@@ -222,6 +257,11 @@ final class Peers {
 		}
 	}
 
+	/**
+	 * Returns the ownership state for one peer. A peer in a late first use also gets the
+	 * recently run keys, and one that is not established gets the roster if this node is
+	 * established.
+	 */
 	private OwnershipState adapt(OwnershipState own, Peer peer, Supplier<Set<Key>> recent) {
 		Set<Key> busy = own.busy();
 		if (peer.ownershipState().isFirstUse()) {
@@ -277,7 +317,11 @@ final class Peers {
 		return all().noneMatch((peer) -> peer.isAwaited(nowNanos) && peer.confirmedVersion < asked);
 	}
 
-	/** Returns the latest version whose claims all peers are known to respect. */
+	/**
+	 * Returns the latest version that every awaited peer has confirmed, or need not
+	 * confirm because this node met it later. A candidacy that began by that version can
+	 * be acted on.
+	 */
 	long respectedVersion(long nowNanos) {
 		return all().filter((peer) -> peer.isAwaited(nowNanos))
 			.mapToLong((peer) -> Math.max(peer.confirmedVersion, peer.metVersion))
