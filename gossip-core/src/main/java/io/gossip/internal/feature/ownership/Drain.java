@@ -73,9 +73,10 @@ final class Drain {
 			this.context.warnings()
 				.raise(Warning.SHUTDOWN_GAVE_UP,
 						"The shutdown has given up waiting for the work on " + Key.list(running) + " after "
-								+ timeout.toMillis() + " ms, and interrupts the jobs among it. The next owner"
-								+ " repeats scheduled runs. Let the work end sooner, or allow the shutdown more time,"
-								+ " which in Spring Boot is spring.lifecycle.timeout-per-shutdown-phase.");
+								+ timeout.toMillis() + " ms. It interrupts the jobs that are still running, but not"
+								+ " the listeners. The next owner repeats scheduled runs. Let the work end sooner."
+								+ " If it needs more time, raise the shutdown timeout, which in Spring Boot is"
+								+ " spring.lifecycle.timeout-per-shutdown-phase.");
 			this.context.permits().interrupt();
 		}
 		end();

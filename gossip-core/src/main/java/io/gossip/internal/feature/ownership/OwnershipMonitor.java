@@ -160,8 +160,9 @@ final class OwnershipMonitor {
 				&& this.node.self().metadata().containsKey(ServiceMetadata.NOT_READY)) {
 			add(Warning.OWNS_NOTHING, "ready",
 					() -> IDLE_BECAUSE + "it has not become ready. A Spring Boot application"
-							+ " is ready once all its runners have returned and its readiness checks pass. If only the"
-							+ " owner of a key is to be ready, set gossip.discovery.readiness=false.");
+							+ " is ready once all its runners have returned and its readiness checks pass. Let the"
+							+ " runners return, or fix the failing check. If a check waits for this instance to own"
+							+ " a key, set gossip.discovery.readiness=false.");
 		}
 		// A solitary node that declines ownership is a test that has turned its jobs off.
 		else if (assignment.candidates() == 0 && (state == OwnershipEligibility.State.UNAVAILABLE
@@ -191,9 +192,9 @@ final class OwnershipMonitor {
 				.stream()
 				.filter((key) -> assignment.isAssigned(key) && !key.isJob() && hasLasted(List.of(key, rival.member()))),
 					(keys) -> "The handover of " + keys + " to this instance hangs, because a job or listener of "
-							+ name + " has been at work for more than 30 s since the move. It goes on when that work"
-							+ " returns. See the log and a thread dump there for what it waits for,"
-							+ " such as a database.");
+							+ name + " is still running more than 30 s after the handover began. The handover"
+							+ " continues when that work returns. Check the log and a thread dump of that instance"
+							+ " to see what it waits for, such as a database.");
 		});
 		addStuck("jobs",
 				this.context.permits()
@@ -226,7 +227,7 @@ final class OwnershipMonitor {
 	private String describeStandstill(Assignment assignment) {
 		List<Key> jobs = this.context.jobKeys();
 		return "This instance cannot " + (jobs.isEmpty() ? "own keys" : "run " + Key.list(jobs))
-				+ ((assignment.candidates() == 0) ? ", and knows of no other instance that can" : "");
+				+ ((assignment.candidates() == 0) ? ". It knows of no other instance that can. It has to wait" : "");
 	}
 
 	private void checkListeners() {
@@ -242,8 +243,9 @@ final class OwnershipMonitor {
 						+ " see what it waits for, such as a database.");
 		addStuck("failed gains", this.context.keys().failedGains().stream(),
 				(keys) -> "A listener threw an exception when this instance gained " + keys
-						+ ", so that work may not be running. The gain is repeated, at least once a minute, until"
-						+ " the listeners succeed. See the log for the cause.");
+						+ ", so that work may not be running. The event is repeated at least once a minute until"
+						+ " the listeners succeed, each time after an event for the loss of the key."
+						+ " See the log for the cause.");
 	}
 
 	private boolean isWithinUsualDuration(Instant since, JobRecord record) {
@@ -264,8 +266,8 @@ final class OwnershipMonitor {
 			JobRecord last = this.context.overview().lastRun(record);
 			String cause = "its handover to this instance has not finished. See the other warnings.";
 			if (isOrphaned && assignment.self().metadata().containsKey(ServiceMetadata.VALUES)) {
-				cause = "it may be paused, and this instance cannot read the table that would say so. Bring the"
-						+ " database back.";
+				cause = "this instance cannot read the table in which pauses are saved, so it does not know whether"
+						+ " the job is paused. Make the database available again.";
 			}
 			else if (isOrphaned) {
 				cause = "no instance that declares it can own it. Bring one into service.";
