@@ -189,9 +189,10 @@ public final class NodeCalls {
 		private static final int MAX_CALLS = 4096;
 
 		public static Limit ofCalls() {
-			return new Limit("asynchronous calls", new Semaphore(MAX_CALLS), "The call was refused, because "
-					+ MAX_CALLS + " other asynchronous calls are waiting for this node to process them."
-					+ " Wait for earlier calls to complete before you make more");
+			return new Limit("asynchronous calls", new Semaphore(MAX_CALLS),
+					"The call was refused, because " + MAX_CALLS
+							+ " other asynchronous calls are waiting for this node to process them."
+							+ " Wait for earlier calls to complete before you make more");
 		}
 
 		private Runnable releaseOnce(int cost) {

@@ -14,9 +14,9 @@ import org.springframework.core.env.Environment;
  *
  * <p>
  * It is not part of the discovery auto-configuration, because other instances can call
- * this one even if it does not use discovery itself. It implements {@link
- * NodeParticipant} only because such beans are created before the node joins, so that the
- * instance is hidden from the beginning.
+ * this one even if it does not use discovery itself. It implements
+ * {@link NodeParticipant} only because such beans are created before the node joins, so
+ * that the instance is hidden from the beginning.
  */
 record InitialRegistration(GossipNode node, Environment environment) implements NodeParticipant, InitializingBean {
 

@@ -167,9 +167,10 @@ final class CacheAnnotations {
 				.orElse(null);
 			String where = ClassUtils.getQualifiedMethodName(method);
 			if (cache != null && operation instanceof CachePutOperation && !(aspect instanceof SharingInterceptor)) {
-				throw CacheSetupCheck.unshareable(cache, "the @CachePut on " + where + " is handled by "
-						+ aspect.getClass().getName() + ", which would not evict the entry on the other instances."
-						+ " Use @CacheEvict. Alternatively, use Spring's own interceptor in proxy mode");
+				throw CacheSetupCheck.unshareable(cache,
+						"the @CachePut on " + where + " is handled by " + aspect.getClass().getName()
+								+ ", which would not evict the entry on the other instances."
+								+ " Use @CacheEvict. Alternatively, use Spring's own interceptor in proxy mode");
 			}
 			String manager = operation.getCacheManager();
 			if (cache != null && this.properties.managers().isEmpty() && !manager.isEmpty() && !isChosen(manager)) {

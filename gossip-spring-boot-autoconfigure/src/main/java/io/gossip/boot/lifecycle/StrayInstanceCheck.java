@@ -54,8 +54,7 @@ final class StrayInstanceCheck implements ApplicationListener<AvailabilityChange
 							+ (this.node.config().isProtectedMode() ? ", and give them all the same gossip.security.key"
 									: "")
 							+ ".\nIf this instance is the only seed, it names itself: put its own host into"
-							+ " gossip.seeds."
-							+ "\nIf there is never another instance, not even during an update, set"
+							+ " gossip.seeds." + "\nIf there is never another instance, not even during an update, set"
 							+ " gossip.enabled=false."
 							+ "\nIf this is a one-off task, such as a migration, set both gossip.enabled=false and"
 							+ " gossip.ownership.enabled=false. Otherwise the task runs the jobs of production."

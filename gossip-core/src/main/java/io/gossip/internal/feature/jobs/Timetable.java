@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <li><b>Repeat.</b> A record that is still running belongs to an interrupted run. The
  * run begins again, for the latest scheduled time that has come.
  * <li><b>Abandon.</b> An interrupted run is not repeated after {@code MAX_CRASHES}
- * crashes or {@code MAX_ATTEMPTS} attempts. It is also abandoned if the job is paused,
- * or if the repetition would be for a later time that a pause has skipped.
+ * crashes or {@code MAX_ATTEMPTS} attempts. It is also abandoned if the job is paused, or
+ * if the repetition would be for a later time that a pause has skipped.
  * <li><b>Skip.</b> Scheduled times up to the end of the last pause get no run. Neither do
  * past times that exist only because a calendar was changed.
  * <li><b>Wait.</b> If no time is due or the job is paused, only the record's next time is

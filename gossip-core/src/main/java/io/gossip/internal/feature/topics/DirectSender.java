@@ -54,9 +54,10 @@ final class DirectSender {
 
 	void send(Member receiver, String topic, byte[] payload, CompletableFuture<Void> result) {
 		if (this.waitingBytes >= MAX_WAITING_BYTES && !topic.startsWith(NodeTopics.RESERVED)) {
-			throw this.calls.refuse("send queue", "The message for " + receiver + " was not sent,"
-					+ " because too many earlier messages still wait for their receivers to accept them."
-					+ " Wait for those calls to complete before you send more");
+			throw this.calls.refuse("send queue",
+					"The message for " + receiver + " was not sent,"
+							+ " because too many earlier messages still wait for their receivers to accept them."
+							+ " Wait for those calls to complete before you send more");
 		}
 		Flow flow = this.flows.computeIfAbsent(new Route(receiver, topic), Flow::new);
 		Message message = new Message(flow, this.next++, payload, result);
