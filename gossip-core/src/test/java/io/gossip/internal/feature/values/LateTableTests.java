@@ -60,6 +60,21 @@ class LateTableTests {
 	}
 
 	@Test
+	void aChangeThatWaitsBehindAHangingSecondReadOfAnEmptyTableCausesAWarning() {
+		GossipNode node = this.database.node("orders", null);
+		List<String> warnings = new ArrayList<>();
+		this.database.onAccess = () -> {
+			if (this.database.accesses == 2) {
+				this.database.hosts.after(Duration.ofSeconds(7), () -> node.cluster().values().putAsync("sms", "off"));
+				this.database.hosts.after(Duration.ofSeconds(20), () -> warnings.addAll(warningsOf(node)));
+				this.database.run(MINUTE);
+			}
+		};
+		this.database.start(node);
+		assertThat(warnings).singleElement().asString().contains("unsaved", "has not answered");
+	}
+
+	@Test
 	void aRowThatTheTableHasLostIsWrittenAgainWithinHalfAMinute() {
 		GossipNode node = withSavedSwitch();
 		this.database.rows.clear();

@@ -34,6 +34,10 @@ class SimulatedDatabase implements ValueStore {
 
 	int accesses;
 
+	/** Runs at the beginning of each access, and may block. */
+	Runnable onAccess = () -> {
+	};
+
 	/** The host of the node that was created last. */
 	Node lastHost;
 
@@ -77,6 +81,7 @@ class SimulatedDatabase implements ValueStore {
 	@Override
 	public Saved read() throws IOException {
 		this.accesses++;
+		this.onAccess.run();
 		if (this.error != null) {
 			throw this.error;
 		}
