@@ -250,12 +250,13 @@ class PageModelIT {
 	@ParameterizedTest
 	@CsvSource({ "alive 8082, node-2", "node-2 8082, node-2", "port 8082, node-2", "version 1, node-2 node-12",
 			"node 8082, node-2", "alive 12, node-1 node-12", "node 1, node-1", "rack 7, node-12", "node 7, ''",
-			"eu 1, ''", "port 808, ''", "node-1 8082, ''", "failed 8082, ''" })
+			"eu 1, ''", "port 808, ''", "node-1 8082, ''", "failed 8082, ''", "orders 3, orders@10.0.0.5:7946" })
 	void aWordAndItsNumberAreANameOrElseAKeyAndItsValueOrElseTwoWords(String query, String names) {
 		assertThat(evaluate("""
 				const members = [['node-1', { version: '12' }],
 					['node-2', { version: '1', node: '1', 'gossip.http.port': '8082' }],
-					['node-12', { version: '1.4', rack: '7' }], ['rack-b', { version: '7' }]]
+					['node-12', { version: '1.4', rack: '7' }], ['rack-b', { version: '7' }],
+					['orders@10.0.0.5:7946', { version: '3' }]]
 					.map(([name, metadata]) => ({ ...answer.members[0], name, zone: 'eu-2', id: 'f', metadata }));
 				return matching(members, '%s').map(({ name }) => name).join(' ');
 				""".formatted(query))).isEqualTo(names);

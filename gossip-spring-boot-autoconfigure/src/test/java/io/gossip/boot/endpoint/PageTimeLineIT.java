@@ -145,6 +145,23 @@ class PageTimeLineIT {
 		}
 	}
 
+	/** A node whose thread is stuck reports no times, and an older version no zones. */
+	@ParameterizedTest
+	@CsvSource({ "false, since", "true, zone" })
+	void theTimeLineIsDrawnFromAnAnswerWithoutTheTimeOrTheZoneOfAFailure(boolean keepsEvents, String missing)
+			throws IOException {
+		Scenario scenario = new Scenario(13, keepsEvents);
+		scenario.end(12, "Failed");
+		JsonNode answer = PageServer.MAPPER.readTree(PageServer.MAPPER.writeValueAsString(scenario.answer()));
+		answer.get(keepsEvents ? "events" : "members").forEach((each) -> ((ObjectNode) each).remove(missing));
+		try (PageServer server = new PageServer()) {
+			open(server.add("page", answer), 1440, 900);
+			assertThat(browser.evaluate("document.querySelectorAll('#times > svg .symbol.failed').length").asInt())
+				.isOne();
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
 	private record Failure(String id, String name, String zone, Instant time) {
 
 		boolean isIn(JsonNode lane, Instant now) {

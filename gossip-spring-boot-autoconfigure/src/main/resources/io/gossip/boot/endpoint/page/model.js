@@ -175,7 +175,7 @@ export function matching(members, query) {
 		if (!key && parts.length > 1) {
 			// Where names such as node-2 exist, "node 1" asks for one of them, so on its own that number can only be a port.
 			const [text, number] = parts, numbered = new RegExp(`${spaced(text).trimStart()}\\d`);
-			const isNumbered = everybody.some(({ shown }) => shown.some(([, value]) => numbered.test(spaced(value))));
+			const isNumbered = everybody.some(({ shown }) => shown.some(([, value]) => numbered.test(spaced(value.replace(ADDRESS, '')))));
 			const isText = byWords([text]), isNumber = isNumbered ? has('port', (port) => port === number) : byWords([number]);
 			return firstFound(byText([word], true), has(text, (value) => value.match(/^\d+/)?.[0] === number),
 				(fields) => isText(fields) && isNumber(fields));

@@ -20,7 +20,7 @@ const DAY_MILLIS = 86_400_000;
 function stepMillis(ages, failures) {
 	const silence = ages.findIndex((age, i) => age > 8 * Math.max(45_000, ages[i - 1] ?? 0));
 	const reach = 1.05 * Math.max(45_000, ...ages.slice(0, silence < 0 ? ages.length : silence),
-		...failures.map(({ sinceMillis }) => sinceMillis));
+		...failures.map(({ sinceMillis }) => sinceMillis ?? 0));
 	return STEPS_SECONDS.map((step) => 1000 * step).find((step) => 4 * step >= reach) ?? DAY_MILLIS * Math.ceil(reach / 4 / DAY_MILLIS);
 }
 
@@ -28,7 +28,7 @@ function stepMillis(ages, failures) {
 function failureEvents({ failures, events, now }) {
 	return [...failures].sort((a, b) => a.sinceMillis - b.sinceMillis).map(({ id, name, zone, sinceMillis }) => {
 		const last = events.find((event) => event.id === id && ['Joined', 'Failed'].includes(event.kind));
-		return last?.kind === 'Failed' ? last : { kind: 'Failed', id, member: name, zone, time: new Date(now - sinceMillis).toISOString() };
+		return last?.kind === 'Failed' ? last : { kind: 'Failed', id, member: name, zone, time: new Date(now - (sinceMillis ?? 0)).toISOString() };
 	});
 }
 
@@ -40,7 +40,7 @@ export function times(cluster, width, isSmall, most = MAX_LANES) {
 		.map((entry) => ({ ...entry, age: cluster.now - entry.at }));
 	const step = stepMillis(all.map(({ age }) => age), cluster.failures);
 	const shown = all.filter(({ age }) => age <= 4 * step);
-	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : event.zone);
+	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : event.zone ?? cluster.named.get(event.member)?.zone ?? '');
 	const failuresFirst = [...failed, ...[...shown.filter(({ kind }) => kind === 'Failed'), ...shown].map(({ event }) => event)];
 	const zones = [...new Set([...cluster.zones.map(({ name }) => name), ...failuresFirst.map(zoneOf)])].sort(byName);
 	const lanes = isSmall ? busiest(processes(cluster, shown), 'id', failuresFirst.map(({ id }) => id), most)
