@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A load begins valid. It becomes <em>obsolete</em>, and never valid again, when its key
- * is invalidated, when another put overtakes it, or when this class stops tracking it.
- * What {@link LocalEntries} does at the end of a load depends on its state:
+ * is invalidated, when another put may have stored a newer value, or when this class
+ * stops tracking it. A load has <em>returned</em> once it has its result, although its
+ * put may still wait for a commit. What {@link LocalEntries} does at the end of a load
+ * depends on its state:
  * <ul>
  * <li><b>Valid:</b> its result is stored.
  * <li><b>Obsolete, and has stored nothing:</b> its result is dropped. The key is not
@@ -121,15 +123,11 @@ final class Loads {
 	}
 
 	/**
-	 * Records that this thread puts a key, perhaps with data from one of its loads.
-	 * @param own the load whose result it is, which is left alone, or null
-	 */
-	@SuppressWarnings("ReferenceEquality")
-	/**
 	 * Records that this thread puts a key. The value may come from any running load of
 	 * that key which the thread has begun, so each of them may have stored.
 	 * @param own the load whose result is put, which is left alone, or null
 	 */
+	@SuppressWarnings("ReferenceEquality")
 	synchronized void recordPut(Object key, @Nullable Load own) {
 		Object thread = currentThread();
 		for (Load load : ofHash(key.hashCode())) {

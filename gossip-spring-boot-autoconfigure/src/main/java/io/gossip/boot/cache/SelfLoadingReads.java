@@ -19,8 +19,9 @@ import org.springframework.cache.Cache;
  * that is still loading, so a value from before the clear would stay. The reader
  * therefore removes that value afterwards:
  * <ul>
- * <li>A read that passes a loader ({@link #get} and {@link #retrieve}) is tracked in
- * {@link Loads}. Its key is removed if the load is obsolete when it ends.
+ * <li>A read that passes a function which fetches the value ({@link #get} and
+ * {@link #retrieve}) is tracked in {@link Loads}. Its key is removed if the load is
+ * obsolete when it ends.
  * <li>A plain lookup does not show whether the cache has loaded. Its key is removed if it
  * has found a value and a clear has begun meanwhile ({@link #onHitAfterClear}).
  * </ul>
@@ -46,12 +47,11 @@ final class SelfLoadingReads {
 		this.entries = entries;
 	}
 
-	/** Follows a plain read that has found a value, and has overlapped a clear. */
-	@SuppressWarnings("ReferenceEquality")
 	/**
 	 * Removes the key of a plain lookup that has found a value while the cache was being
 	 * cleared, unless another reader has claimed that removal.
 	 */
+	@SuppressWarnings("ReferenceEquality")
 	void onHitAfterClear(Cache cache, Object key) {
 		Provider provider = Provider.of(cache);
 		if (!provider.hasLoader() || !provider.isPlainCaffeine()) {

@@ -29,7 +29,8 @@ import io.gossip.Member;
  * <p>
  * An answer to any call makes the member normal again. So does the end of a freeze, such
  * as a long GC pause, if all failures came after the freeze began. Time alone never ends
- * an ejection, but it is no longer reported two minutes after the last failure.
+ * an ejection, but {@link OutlierDetector} stops listing it two minutes after the last
+ * failure.
  *
  * <p>
  * This class also limits how often failed calls cause a probe, and holds the data of the

@@ -45,13 +45,13 @@ import org.jspecify.annotations.Nullable;
  * @param attempt 1 for a scheduled run, and one more for each repetition. It is 0 in a
  * declaration and in a requested run.
  * @param crashes how many attempts count as crashes. A crashed process cannot write, so
- * each attempt is counted in advance, and {@code stopping()} takes that back.
+ * each attempt is counted in advance, and a graceful shutdown takes that back.
  * @param revision grows with each correction, so that the corrected record wins
  * @param runner the name of the instance that ran or declared the job
  * @param started when it did so, by its own clock
  * @param duration how long the run took, or while it is running, the one before it
- * @param next the first scheduled time after {@code time}, or null if there is none or it
- * depends on the end of the run
+ * @param next the first scheduled time that is neither run nor skipped. It is null if
+ * there is none, if it depends on the end of the run, and for a requested run.
  * @param details the optional part, which travels at the end of a report
  */
 public record JobRecord(String job, Stage stage, Instant time, int attempt, int crashes, int revision, String runner,

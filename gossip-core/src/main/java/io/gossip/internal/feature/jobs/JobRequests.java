@@ -31,9 +31,11 @@ import org.slf4j.LoggerFactory;
  * Only the assignee accepts. Any other instance answers that the job has moved, and the
  * sender tries again, up to {@code MAX_ATTEMPTS} attempts in all. The request fails if
  * the job is paused or has no owner, if the queue is full, or if no answer arrives.
- * <li><b>Waiting:</b> the request is in the job's queue, in the order of arrival. Equal
- * requests are merged. The request leaves the queue when {@link JobRunner} takes it for a
- * run, and is dropped if the job is paused.
+ * <li><b>Waiting:</b> the request is in the job's queue, in the order of arrival.
+ * Requests for the same time are merged. The request leaves the queue when
+ * {@link JobRunner} takes it for a run, and is dropped if the job is paused.
+ * <li><b>Held:</b> the job has no assignee. The request stays while the job runs here, or
+ * while this node awaits its peers.
  * <li><b>Being forwarded:</b> the job is no longer assigned to this instance, which
  * therefore sends each waiting request to the successor, as if it were new. If the
  * successor does not confirm a request, this instance logs a warning and forgets it.

@@ -39,8 +39,9 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A job is <em>pending</em> from the first step until the third, and {@link #check} skips
  * it, so that it has at most one evaluation at a time. It stays pending for ten more
- * seconds if its schedule throws or its first record is refused. Otherwise the job is
- * <em>running</em> or <em>idle</em>, which the {@link JobHost} knows.
+ * seconds if its schedule throws or its first record is refused because the clock was set
+ * back. Otherwise the job is <em>running</em> or <em>idle</em>, which the {@link JobHost}
+ * knows.
  *
  * <p>
  * A run that was requested by hand needs no evaluation, and begins in the first step. No

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adapts {@link WorkPermits} to {@link JobOwners}, the interface through which the jobs
  * package asks who owns a job. A <em>placement</em> answers that question for one job: to
- * which instance the job is assigned, and whether that instance may run it yet.
+ * which instance the job is assigned, and whether this instance may run it yet if it is
+ * that one.
  *
  * <p>
  * This class has no state of its own. It translates a job's name into a {@link Key}, and

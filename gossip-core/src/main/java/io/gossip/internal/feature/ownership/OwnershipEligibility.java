@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * instance that may hold keys. An established peer sends its <em>roster</em>, the list of
  * those instances, so that this node can check that it sees them all. Without such a
  * peer, this node waits for the <em>settling time</em>, in which it would hear of any
- * other instance. If all members have just started, an older cluster may be running
- * elsewhere. A node whose address that cluster may know also waits for as long as that
- * cluster needs to contact it. With a quorum, a node also needs a {@link QuorumLease},
- * which lasts while enough instances answer.
+ * other instance (counted from the join, and skipped if the node has joined alone without
+ * a quorum). If all members have just started, an older cluster may be running elsewhere.
+ * A node whose address that cluster may know also waits for as long as that cluster needs
+ * to contact it. With a quorum, a node also needs a {@link QuorumLease}, which lasts
+ * while enough instances answer.
  *
  * <p>
  * A node begins as {@code UNUSED}. Once the application uses ownership or jobs,
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <li>If ownership is disabled, the node is {@code DECLINED}, and stays so.</li>
  * <li>The first call moves it to {@code SETTLING}. So does a <em>stall</em>, a gap
  * between two calls that exceeds the tolerated pause, unless the node
- * {@linkplain #isSolitary is solitary}.</li>
+ * {@linkplain #isSolitary is solitary}: alone, and nobody's possible seed.</li>
  * <li>It is {@code NO_QUORUM} while it has no lease, otherwise {@code NO_SNAPSHOT} while
  * it has not received the cluster's state, and otherwise {@code NO_SEED_ADDRESS} while it
  * waits for a seed to resolve. When none of these applies any more, it returns to

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A peer that is behind is also <em>silent</em> once two reports in a row are unanswered.
- * {@link #forgedVersion} is outside this order, and is normally 0.
+ * {@link #forgedVersion} is outside this order. It is 0 unless the peer confirms a
+ * version that was never sent.
  */
 final class Peer {
 

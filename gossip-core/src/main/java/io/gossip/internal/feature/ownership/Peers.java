@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exchanges reports with this node's <em>peers</em>, which are the other instances of its
  * service and the backups of its job records. A <em>report</em> carries job records and,
- * except for a backup, the {@link OwnershipState}, which says what keys the sender wants
- * and holds. A node <em>takes part</em> if it uses ownership or jobs, and then repeats
- * its reports until they are confirmed. Any other node only answers. Only the node thread
- * calls the methods.
+ * if it is a full report and not for a backup, the {@link OwnershipState}, which says
+ * what keys the sender wants and holds. A node <em>takes part</em> if it uses ownership
+ * or jobs, and then repeats its reports until they are confirmed. Any other node only
+ * answers. Only the node thread calls the methods.
  *
  * <p>
  * One counter gives a <em>version</em> to each report and to each change that needs a
@@ -51,10 +51,11 @@ import org.jspecify.annotations.Nullable;
  * <li><em>Present</em>, from when this node finds it in the view or gets its report. Only
  * present peers are sent reports.</li>
  * <li><em>Gone</em>, when it is no longer a live member in a reachable zone, but may
- * still hold keys. For the settling time, it blocks {@link #haveConfirmed} and
- * {@link #respectedVersion} for the versions that it has not confirmed. It also remains a
- * rival, so this node is not granted the keys that the peer may hold. If the same start
- * of the member returns in that time, it is present again with its versions.</li>
+ * still hold keys. For {@code ownership.settling-time}, plus any lease of a quorum, it
+ * blocks {@link #haveConfirmed} and {@link #respectedVersion} for the versions that it
+ * has not confirmed. It also remains a rival, so this node is not granted the keys that
+ * the peer may hold. If the same start of the member returns in that time, it is present
+ * again with its versions.</li>
  * <li>Forgotten, after the settling time. A peer that cannot hold keys skips the gone
  * state, and so does a member that is no longer a backup.</li>
  * </ul>

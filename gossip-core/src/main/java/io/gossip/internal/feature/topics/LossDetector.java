@@ -65,8 +65,9 @@ import org.jspecify.annotations.Nullable;
  * {@code PARTITION} is also reported while a zone is unreachable, because its members
  * fail only minutes later. It is reported too when a partition seems to have healed: a
  * failed process or a zone returns, or a member appears that has been running for over 30
- * seconds. Every {@code PARTITION} waits for three seconds, so that several reports on
- * one topic become one.
+ * seconds. The latter does not count within three seconds of this node's own join. Every
+ * {@code PARTITION} waits for three seconds, so that several reports on one topic become
+ * one.
  */
 final class LossDetector {
 

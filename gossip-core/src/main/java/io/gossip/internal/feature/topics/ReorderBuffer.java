@@ -19,8 +19,9 @@ import io.gossip.internal.support.Scheduler;
  * The publisher numbers its messages consecutively. A <em>fetch</em> asks it to send them
  * again from a given number. It answers with a <em>replay</em>, which is the announcement
  * of a range of numbers, followed by those messages. To <em>deliver</em> a message is to
- * queue it for the listeners. Two positions, {@link #next} and {@link #known}, determine
- * the state of an open buffer:
+ * queue it for the listeners. The next number to deliver ({@link #next}) and the first
+ * that is not known to be published ({@link #known}) determine the state of an open
+ * buffer:
  * <ul>
  * <li><b>Up to date:</b> {@code next} has reached {@code known}. A new message, or the
  * news that one was published, raises {@code known}.
@@ -36,9 +37,9 @@ import io.gossip.internal.support.Scheduler;
  * </ul>
  *
  * <p>
- * The buffer is <b>closed</b> when the publisher has ended or this node stops. It then
- * drops the waiting messages and stops fetching, but keeps its position. The publisher
- * may only have been cut off, so a further message from it reopens the buffer.
+ * The buffer is <b>closed</b> when the publisher has ended. It then drops the waiting
+ * messages and stops fetching, but keeps its position for five minutes. The publisher may
+ * only have been cut off, so a further message from it reopens the buffer.
  *
  * <p>
  * These invariants hold:
