@@ -32,8 +32,10 @@ import org.jspecify.annotations.Nullable;
  * never has more than one time due.
  *
  * <p>
- * The methods that compute times can call the application's function, so they run in the
- * job's <em>lane</em>, which executes the application's code for that job.
+ * The methods that compute times can call the application's function. For that reason,
+ * {@code advance} runs in the job's <em>lane</em>, which executes the application's code
+ * for that job. {@code isSpacedBy}, {@code checkRequested} and {@code latestSkipped} run
+ * on the thread of the application that declares, requests or resumes the job.
  */
 public abstract class Timetable {
 
