@@ -21,8 +21,8 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 @ArgumentsSource(Sweep.Cases.class)
 public @interface Sweep {
 
-	/** The case that always runs. */
-	String sample();
+	/** The cases that always run. */
+	String[] sample();
 
 	/** The cases that run only with the profile {@code full}, which CI uses. */
 	String[] rest();
