@@ -620,7 +620,7 @@ public final class Revocations implements AutoCloseable {
 
 		private static final long serialVersionUID = 1L;
 
-		private NotChanged(String message, @Nullable Throwable cause) {
+		public NotChanged(String message, @Nullable Throwable cause) {
 			super(message, cause);
 		}
 

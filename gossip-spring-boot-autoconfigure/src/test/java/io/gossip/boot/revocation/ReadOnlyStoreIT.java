@@ -9,8 +9,11 @@ import java.util.List;
 import io.gossip.GossipException;
 import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
 import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
+import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
+import io.gossip.revocation.Revocations;
+import io.gossip.simulator.Simulation;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.test.TestingServer;
 import org.apache.zookeeper.ZooDefs;
@@ -20,6 +23,8 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
+
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -34,7 +39,26 @@ class ReadOnlyStoreIT {
 		assertThatExceptionOfType(GossipException.class)
 			.isThrownBy(() -> store.replace(list, RevocationList.parse(list.version() + 1, "")))
 			.withMessageContaining("Nothing was changed, because this instance may only read");
+		assertThatTheEndpointAuditsNoChange(store);
 		assertThat(store.read()).isEqualTo(list);
+	}
+
+	private static void assertThatTheEndpointAuditsNoChange(RevocationStore store) {
+		Simulation world = Simulation.builder().nodes(1).build();
+		GossipNode node = world.node(0).gossipNode();
+		List<Object> events = new ArrayList<>();
+		try (Revocations revocations = new Revocations(node, store)) {
+			revocations.start();
+			world.node(0).start();
+			RevocationsEndpoint endpoint = new RevocationsEndpoint(revocations, node.cluster(), events::add);
+			assertThat(List.of(endpoint.revoke(SecurityContext.NONE, "orders-4", null),
+					endpoint.reinstate(SecurityContext.NONE, "orders-3")))
+				.allSatisfy((answer) -> {
+					assertThat(answer.getStatus()).isEqualTo(503);
+					assertThat(answer.getBody()).asString().contains("may only read");
+				});
+		}
+		assertThat(events).isEmpty();
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import io.gossip.Internal;
 import io.gossip.Subscription;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
+import io.gossip.revocation.Revocations;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.state.ConnectionStateListener;
@@ -131,7 +132,7 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 			return false;
 		}
 		catch (KeeperException.NoAuthException ex) {
-			throw new GossipException("Nothing was changed, because this instance may only read " + this.path
+			throw new Revocations.NotChanged("Nothing was changed, because this instance may only read " + this.path
 					+ ". Change the list with a ZooKeeper client that may write", ex);
 		}
 	}
