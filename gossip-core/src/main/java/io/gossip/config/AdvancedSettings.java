@@ -76,10 +76,12 @@ public final class AdvancedSettings {
 			Duration.ofSeconds(3), Duration.ofMillis(10), Duration.ofDays(1)));
 
 	/**
-	 * Maximum bytes per second that this node sends to joining nodes. As an exception,
-	 * the node may always send one whole member list per second, however large that list
-	 * is. In a cluster of more than 64 members, a single join normally stays far below
-	 * this limit, because many members each send a part of the list at a limited rate.
+	 * Maximum bytes per second that this node sends to the joining nodes that have
+	 * contacted it as their seed. A smaller, separate limit applies to other joining
+	 * nodes. As an exception, the node may always send one whole member list per second,
+	 * however large that list is. In a cluster of more than 64 members, a single join
+	 * normally stays far below this limit, because many members each send a part of the
+	 * list at a limited rate.
 	 */
 	public static final Setting<Integer> MAX_SNAPSHOT_TRAFFIC = add(
 			Setting.size("advanced.join.max-snapshot-traffic-per-second", 512 * 1024, 64 * 1024, 1 << 30));
@@ -224,8 +226,8 @@ public final class AdvancedSettings {
 			Setting.size("advanced.anti-entropy.max-traffic-per-second", 8 * 1024, 1 << 10, 1 << 30));
 
 	/**
-	 * Time between two attempts to reconnect after a network partition. Each attempt
-	 * pings one failed member, and up to eight seeds that are not live members.
+	 * Time between two attempts to reach failed members, so that the cluster merges after
+	 * a network partition. It also affects how often the node looks up its seeds.
 	 */
 	public static final Setting<Duration> HEALING_INTERVAL = add(Setting.duration("advanced.healing.interval",
 			Duration.ofSeconds(10), Duration.ofMillis(100), Duration.ofDays(1)));
@@ -294,9 +296,10 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-queued-events", 10_000, 16, 10_000_000));
 
 	/**
-	 * Maximum number of cluster values that this node writes per second. In a cluster of
-	 * more than 65 members, it is also the maximum number of messages that this node
-	 * gossips per second.
+	 * Maximum number of cluster values that this node writes per second. After a quiet
+	 * time, the node may write ten times as many at once. In a cluster of more than 65
+	 * members, it is also the maximum number of messages that this node gossips per
+	 * second.
 	 */
 	public static final Setting<Integer> MAX_BROADCASTS_PER_SECOND = add(
 			Setting.number("advanced.limits.max-broadcasts-per-second", 20, 1, 10_000));

@@ -101,9 +101,10 @@ public final class Settings {
 
 	/**
 	 * Address at which other members reach this node. Give an IP address, a host name, a
-	 * subnet such as 10.0.0.0/8, or a network interface such as eth1. The default is the
-	 * local address from which this host reaches the seeds. Without a route to a seed, it
-	 * is the local address of the default route.
+	 * subnet such as 10.0.0.0/8, or a network interface such as eth1. If
+	 * gossip.transport.bind-address is a specific address, that is the default.
+	 * Otherwise, the default is the local address from which this host reaches the seeds.
+	 * Without a route to a seed, it is the local address of the default route.
 	 */
 	public static final Setting<String> ADVERTISE_ADDRESS = add(
 			Setting.of("transport.advertise-address", String.class, null));
