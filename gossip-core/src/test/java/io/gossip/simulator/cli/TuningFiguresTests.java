@@ -41,7 +41,7 @@ class TuningFiguresTests {
 		String steady = "steady --nodes 12";
 		assertRowWith(steady, bytes(run(steady)) + " bytes per member and second");
 		String crash = "crash --nodes 12";
-		assertRowWith(crash, "All know of each within " + slowest(run(crash), "detectAllMillis"));
+		assertRowWith(crash, "know of every crash within " + slowest(run(crash), "detectAllMillis"));
 		for (String command : List.of("pause --nodes 12 --duration 10m", "loss --nodes 12 --loss 0.2 --duration 10m")) {
 			assertRowWith(command, events(run(command)));
 		}
