@@ -77,11 +77,10 @@ public final class AdvancedSettings {
 
 	/**
 	 * Maximum bytes per second that this node sends to the joining nodes that have
-	 * contacted it as their seed. A smaller, separate limit applies to other joining
-	 * nodes. As an exception, the node may always send one whole member list per second,
-	 * however large that list is. In a cluster of more than 64 members, a single join
-	 * normally stays far below this limit, because many members each send a part of the
-	 * list at a limited rate.
+	 * contacted it as their seed. If the member list is larger than this limit, the node
+	 * may send one whole list per second. In a large cluster, joining nodes also fetch
+	 * parts of the list from members that are not their seeds. That traffic has a
+	 * separate, smaller limit.
 	 */
 	public static final Setting<Integer> MAX_SNAPSHOT_TRAFFIC = add(
 			Setting.size("advanced.join.max-snapshot-traffic-per-second", 512 * 1024, 64 * 1024, 1 << 30));
@@ -102,10 +101,10 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.indirect-probes", 3, 0, 16));
 
 	/**
-	 * Factor by which the node waits longer before it declares a suspected member failed,
-	 * if no other member confirms the suspicion. The factor multiplies the short
-	 * suspicion timeout, which is calculated from the gossip interval, the probe timeout
-	 * and the size of the cluster.
+	 * Factor that lengthens the suspicion timeout if no other member confirms a
+	 * suspicion. The suspicion timeout is the time after which a suspected member is
+	 * declared failed. Without the factor, it is calculated from the gossip interval, the
+	 * probe timeout and the size of the cluster.
 	 */
 	public static final Setting<Integer> MAX_SUSPICION_FACTOR = add(
 			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
@@ -298,8 +297,8 @@ public final class AdvancedSettings {
 	/**
 	 * Maximum number of cluster values that this node writes per second. After a quiet
 	 * time, the node may write ten times as many at once. In a cluster of more than 65
-	 * members, it is also the maximum number of messages that this node gossips per
-	 * second.
+	 * members, it is also the maximum number of the application's topic messages that
+	 * this node gossips per second.
 	 */
 	public static final Setting<Integer> MAX_BROADCASTS_PER_SECOND = add(
 			Setting.number("advanced.limits.max-broadcasts-per-second", 20, 1, 10_000));
@@ -312,10 +311,9 @@ public final class AdvancedSettings {
 
 	/**
 	 * Number of direct messages (those sent to this member alone) that may wait for the
-	 * slow listeners of one topic. Beyond that number, the senders must wait. A different
-	 * limit applies while the listeners also have published messages to process. The
-	 * direct messages may then take up to 16 MB. Each message counts as its size plus 100
-	 * bytes.
+	 * slow listeners of one topic. Beyond that number, the senders must wait. If messages
+	 * from publish are in the same queue, more direct messages can be accepted, up to a
+	 * total size of 16 MB. Each message counts as its size plus 100 bytes.
 	 */
 	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
 			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));

@@ -61,11 +61,11 @@ public final class Settings {
 
 	/**
 	 * Directory for data that must survive a restart. Several instances may use the same
-	 * directory. It holds the cluster values (feature flags), and the time of the last
-	 * run of each job whose runs are at least five minutes apart. It holds neither if
-	 * gossip.values.store is 'memory'. If the node has a name, the directory always holds
-	 * the last runs of all jobs, the revocation list, and the version numbers of the
-	 * node's entry in the member list.
+	 * directory. Unless gossip.values.store is 'memory', the node saves the cluster
+	 * values (feature flags) here, and when each job last ran if its runs are at least
+	 * five minutes apart. A node with a name saves more, with any store: when all its
+	 * jobs last ran, which instances are revoked, and what it needs to rejoin under that
+	 * name.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
@@ -230,9 +230,9 @@ public final class Settings {
 
 	/**
 	 * Number of instances of the same service that an instance must reach before it runs
-	 * singleton jobs or owns shard keys. The instance counts itself. In a split brain,
-	 * both sides of a network partition do the same work. To prevent that, count the most
-	 * instances that ever run at once, and choose more than half of them.
+	 * singleton jobs or owns shard keys. The instance counts itself. To keep both sides
+	 * of a network partition from doing the same work, set it to more than half of the
+	 * largest number of instances that ever run at once.
 	 */
 	public static final Setting<Integer> QUORUM = add(Setting.number("ownership.quorum", 1, 1, 1000));
 
