@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * ownership, which go wrong if an instance cannot reach the other instances. The checks
  * ask two questions:
  * <ul>
- * <li>What would go wrong if this instance had no seed on another host? Each of the three
- * features has an answer, which makes startup fail in a container.
- * <li>Must startup fail if a seed refuses this instance, even though it has no encryption
- * key? It must if there are jobs or caches with invalidation.
+ * <li>What would go wrong if this instance had no seed on another host? If a feature is
+ * in use, this record names the harm, and a deployed instance then fails to start.
+ * <li>Must startup fail if a seed refuses this instance, even in protected mode, which
+ * otherwise tolerates that? It must if there are jobs or caches with invalidation.
  * </ul>
  *
  * <p>

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A load begins valid. It becomes <em>obsolete</em>, and never valid again, when its key
- * is invalidated, when another put may have stored a newer value, or when this class
- * stops tracking it. A load has <em>returned</em> once it has its result, although its
- * put may still wait for a commit. What {@link LocalEntries} does at the end of a load
- * depends on its state:
+ * is invalidated, when another put may have stored a newer value, or when it is
+ * abandoned, because too many loads are running or its loader starts again. A load has
+ * <em>returned</em> once it has its result, although its put may still wait for a commit.
+ * What {@link LocalEntries} does at the end of a load depends on its state:
  * <ul>
  * <li><b>Valid:</b> its result is stored.
  * <li><b>Obsolete, and has stored nothing:</b> its result is dropped. The key is not
@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A load <em>leaks</em> if its thread puts the key before the load has its result, as a
- * nested call does. If it then ends obsolete, other loads of the key may have read that
+ * nested call does. A load begun with {@link #beginAsStored} never counts as leaking. If
+ * a load has leaked and then ends obsolete, other loads of the key may have read that
  * outdated value, so they become obsolete too. They are <em>spoiled</em>. A load that is
  * obsolete only for that reason spoils no others, because otherwise the loads of a key
  * might never be valid again.

@@ -22,16 +22,17 @@ import org.springframework.cache.Cache;
  * <li>A read that passes a function which fetches the value ({@link #get} and
  * {@link #retrieve}) is tracked in {@link Loads}. Its key is removed if the load is
  * obsolete when it ends.
- * <li>A plain lookup does not show whether the cache has loaded. Its key is removed if it
- * has found a value and a clear has begun meanwhile ({@link #onHitAfterClear}).
+ * <li>A plain synchronous lookup does not show whether the cache has loaded. Its key is
+ * removed if it has found a value and a clear has begun meanwhile
+ * ({@link #onHitAfterClear}).
  * </ul>
  *
  * <p>
  * The only state is the <em>claims</em>, which keep the plain lookups in a Caffeine cache
  * with a loader from removing one entry again and again. After each clear, an entry is
  * unclaimed. The first reader that has overlapped the clear claims the entry and removes
- * it, and the other readers leave the removal to that one. Any thread may call the
- * methods.
+ * it, and the other readers leave the removal to that one, unless their equal key is a
+ * separate entry, as with {@code weakKeys()}. Any thread may call the methods.
  */
 final class SelfLoadingReads {
 

@@ -30,7 +30,8 @@ import io.gossip.Member;
  * An answer to any call makes the member normal again. So does the end of a freeze, such
  * as a long GC pause, if all failures came after the freeze began. Time alone never ends
  * an ejection, but {@link OutlierDetector} stops listing it two minutes after the last
- * failure.
+ * failure, or once the member is unavailable. After 15 minutes without calls, the
+ * detector may forget the member.
  *
  * <p>
  * This class also limits how often failed calls cause a probe, and holds the data of the

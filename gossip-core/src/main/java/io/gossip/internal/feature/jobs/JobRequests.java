@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Requests for the same time are merged. The request leaves the queue when
  * {@link JobRunner} takes it for a run, and is dropped if the job is paused.
  * <li><b>Held:</b> the job has no assignee. The request stays while the job runs here, or
- * while this node awaits its peers.
+ * while this node waits for its peers' answers in order to become a candidate.
  * <li><b>Being forwarded:</b> the job is no longer assigned to this instance, which
  * therefore sends each waiting request to the successor, as if it were new. If the
  * successor does not confirm a request, this instance logs a warning and forgets it.

@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * <li><b>Repeat.</b> A record that is still running belongs to an interrupted run. The
  * run begins again, for the latest scheduled time that has come.
  * <li><b>Abandon.</b> An interrupted run is not repeated after {@code MAX_CRASHES}
- * crashes or {@code MAX_ATTEMPTS} attempts. It is also abandoned if the job is paused, or
- * if the repetition would be for a later time that a pause has skipped.
- * <li><b>Skip.</b> Scheduled times up to the end of the last pause get no run. Neither do
- * past times that exist only because a calendar was changed.
+ * crashes or {@code MAX_ATTEMPTS} attempts. Later times that have already come are
+ * abandoned with it. The run is also abandoned if the job is paused, or if the repetition
+ * would be for a later time that a pause has skipped.
+ * <li><b>Skip.</b> Scheduled times up to the end of the last pause get no run, except to
+ * repeat an interrupted run. Past times that exist only because a calendar was changed
+ * get no run either.
  * <li><b>Wait.</b> If no time is due or the job is paused, only the record's next time is
  * corrected.
  * <li><b>Run.</b> Otherwise a run begins. If several times were missed, the job runs
@@ -28,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A calendar first runs at its first time after the job was declared. A fixed rate or
- * delay first runs at once. A fixed delay counts from the end of the last run, so it
- * never has more than one time due.
+ * delay first runs at once. A fixed delay counts from the end of the last run, or of a
+ * pause that has skipped its time. It therefore never has more than one time due.
  *
  * <p>
  * The methods that compute times can call the application's function. For that reason,

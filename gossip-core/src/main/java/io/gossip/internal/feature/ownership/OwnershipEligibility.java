@@ -24,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  * instance that may hold keys. An established peer sends its <em>roster</em>, the list of
  * those instances, so that this node can check that it sees them all. Without such a
  * peer, this node waits for the <em>settling time</em>, in which it would hear of any
- * other instance (counted from the join, and skipped if the node has joined alone without
- * a quorum). If all members have just started, an older cluster may be running elsewhere.
- * A node whose address that cluster may know also waits for as long as that cluster needs
- * to contact it. With a quorum, a node also needs a {@link QuorumLease}, which lasts
- * while enough instances answer.
+ * other instance. That time counts from the join, and begins again after a stall, a wait
+ * in rule 3, or the growth of a new cluster. It is skipped if the node has joined alone
+ * without a quorum. If all members have just started, an older cluster may be running
+ * elsewhere. A node whose address that cluster may know also waits for as long as that
+ * cluster needs to contact it. With a quorum, a node also needs a {@link QuorumLease},
+ * which lasts while enough instances answer.
  *
  * <p>
  * A node begins as {@code UNUSED}. Once the application uses ownership or jobs,
@@ -47,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * lists an instance that it cannot see, and either a peer is established or the waiting
  * times above are over.</li>
  * <li>An established node is {@code DRAINING} once it shuts down, and otherwise
- * {@code UNAVAILABLE} while the view says that it is not available. When it is available
- * again, it moves to {@code CONFIRMING}.</li>
+ * {@code UNAVAILABLE} while it is not ready, is out of service or is revoked. When it is
+ * available again, it moves to {@code CONFIRMING}.</li>
  * <li>From {@code SETTLING} or {@code CONFIRMING}, it becomes {@code ELIGIBLE} when its
  * peers have confirmed a report that was sent since it entered that state.</li>
  * </ol>

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * {@link #heardVersion} is a version of the peer's reports. All other versions refer to
- * this node's counter. Three of them mark what the peer needs, and never decrease:
- * {@link #metVersion} is at most {@link #fullVersion}, which is at most
- * {@link #dueVersion}. The peer's answers set {@link #confirmedVersion}, whose position
- * gives the state:
+ * this node's counter. {@link #metVersion} is the version at which this node met the
+ * peer. Three versions never decrease: {@link #metVersion} is at most
+ * {@link #fullVersion}, which is at most {@link #dueVersion}. The peer's answers set
+ * {@link #confirmedVersion}, whose position gives the state:
  * <ul>
  * <li>Below {@link #fullVersion}, the peer is <em>behind</em>, and gets full
  * reports.</li>

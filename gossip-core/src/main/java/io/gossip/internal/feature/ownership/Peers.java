@@ -41,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  * base is below the full version, the report is <em>full</em>: it has the ownership state
  * and all records. Otherwise it would have only the records written since 5.</li>
  * <li>The peer applies the report, and answers with a report that confirms 9. It would
- * ignore a report that was overtaken, or whose base it has not reached. In both cases,
- * its answer confirms the version that it really has, which becomes the next base.</li>
+ * take only the job records from a report that was overtaken, or whose base it has not
+ * reached. In both cases, its answer confirms the version that it really has, which
+ * becomes the next base.</li>
  * </ol>
  *
  * <p>
@@ -53,9 +54,9 @@ import org.jspecify.annotations.Nullable;
  * <li><em>Gone</em>, when it is no longer a live member in a reachable zone, but may
  * still hold keys. For {@code ownership.settling-time}, plus any lease of a quorum, it
  * blocks {@link #haveConfirmed} and {@link #respectedVersion} for the versions that it
- * has not confirmed. It also remains a rival, so this node is not granted the keys that
- * the peer may hold. If the same start of the member returns in that time, it is present
- * again with its versions.</li>
+ * has not confirmed. It also remains an {@link Assignment.Rival}, so this node is not
+ * granted the keys that the peer may hold. If the same start of the member returns in
+ * that time, it is present again with its versions.</li>
  * <li>Forgotten, after the settling time. A peer that cannot hold keys skips the gone
  * state, and so does a member that is no longer a backup.</li>
  * </ul>

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * once.
  * <li><b>Silent:</b> it has failed, but may still be publishing behind a partition.
  * {@code GONE} is followed by {@code PARTITION} after 30 seconds, 1, 2, 4 minutes and so
- * on. A successor ends the silence with one last report.
+ * on. A successor ends the silence with one last {@code PARTITION}.
  * </ul>
  *
  * <p>

@@ -27,7 +27,7 @@ import io.gossip.internal.support.Scheduler;
  * news that one was published, raises {@code known}.
  * <li><b>Blocked:</b> {@code next} is below {@code known}, but the listeners' queue is
  * full. Messages wait in {@link #early} or in the publisher's history, and no gap is
- * fetched or given up until there is room.
+ * fetched or given up until there is room, unless a replay skips it.
  * <li><b>Missing a message:</b> the queue has room, but message {@code next} has not
  * arrived. The buffer fetches at once if the message cannot still be on its way, and no
  * fetch or replay is running. Otherwise a timer fetches after 500 to 750 ms without
@@ -37,9 +37,10 @@ import io.gossip.internal.support.Scheduler;
  * </ul>
  *
  * <p>
- * The buffer is <b>closed</b> when the publisher has ended. It then drops the waiting
- * messages and stops fetching, but keeps its position for five minutes. The publisher may
- * only have been cut off, so a further message from it reopens the buffer.
+ * The buffer is <b>closed</b> when {@link LossDetector} forgets the publisher, or this
+ * node stops. It then drops the waiting messages and stops fetching, but keeps its
+ * position for five minutes. The publisher may only have been cut off, so a further
+ * message from it reopens the buffer.
  *
  * <p>
  * These invariants hold:
