@@ -80,7 +80,7 @@ public final class TestNode {
 			"gossip.advanced.join.initial-retry-interval=50ms", "gossip.advanced.join.max-retry-interval=200ms",
 			"gossip.advanced.join.attempt-timeout=30s", "gossip.leave.timeout=30s", "gossip.leave.drain-delay=0",
 			"gossip.values.store=memory", "spring.main.banner-mode=off", "spring.main.log-startup-info=false",
-			"spring.jmx.enabled=false" };
+			"spring.jmx.enabled=false", "spring.reactor.netty.shutdown-quiet-period=0s" };
 
 	private TestNode() {
 	}
@@ -109,7 +109,9 @@ public final class TestNode {
 
 	/** Returns an application that does not run yet. */
 	public static SpringApplicationBuilder application(Class<?> source) {
-		return new SpringApplicationBuilder(Application.class, source).properties(PROPERTIES).properties(EXCLUSIONS);
+		return new SpringApplicationBuilder(Application.class, source).properties(PROPERTIES)
+			.properties(EXCLUSIONS)
+			.initializers(new QuickStart());
 	}
 
 	/** Returns the properties of such a node for a context runner. */
