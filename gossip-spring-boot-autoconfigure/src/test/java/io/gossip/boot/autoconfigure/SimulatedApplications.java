@@ -74,11 +74,7 @@ public final class SimulatedApplications implements AutoCloseable {
 		ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
 			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
 			.run(arguments);
-		context.addApplicationListener((event) -> {
-			if (event instanceof ContextClosedEvent && event.getSource() == context) {
-				stopNode(context);
-			}
-		});
+		stopNodeAtClose(context);
 		this.contexts.add(context);
 		run(10);
 		return context;
@@ -95,9 +91,18 @@ public final class SimulatedApplications implements AutoCloseable {
 	 * Stops the node on the test's thread. Spring would stop it in the background and
 	 * then wait until its timeout, because no virtual time passes meanwhile.
 	 */
-	public static void stopNode(ConfigurableApplicationContext context) {
+	private static void stopNode(ConfigurableApplicationContext context) {
 		context.getBean(GossipLifecycle.class).stop();
 		context.getBean("gossipNodeShutdown", Lifecycle.class).stop();
+	}
+
+	/** Stops the node on the thread of the test when the application closes. */
+	public static void stopNodeAtClose(ConfigurableApplicationContext context) {
+		context.addApplicationListener((event) -> {
+			if (event instanceof ContextClosedEvent && event.getSource() == context) {
+				stopNode(context);
+			}
+		});
 	}
 
 	/** Lets virtual time pass. */

@@ -104,10 +104,7 @@ class SlowTableTests {
 
 	@AfterEach
 	void stop() {
-		for (ConfigurableApplicationContext context : this.contexts) {
-			SimulatedApplications.stopNode(context);
-			context.close();
-		}
+		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
 
 	private GossipNode node(SeedProvider seeds) {
@@ -128,6 +125,7 @@ class SlowTableTests {
 			.contextFactory(this.contextFactory)
 			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
 			.initializers((starting) -> starting.getBeanFactory().registerSingleton("test", this))
+			.initializers(SimulatedApplications::stopNodeAtClose)
 			.run(arguments);
 		this.contexts.add(context);
 		return context.getBean(application);
