@@ -59,9 +59,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Real applications whose beans need the cluster while they are being created. */
 class EarlyStartIT {
 
+	private static final String QUOTES = "--spring.application.name=quotes";
+
+	/** Nobody calls this instance, so it only names a port. */
 	@AutoClose
-	private final ConfigurableApplicationContext quotes = TestNode.web(Quotes.class, "--spring.application.name=quotes",
-			"--gossip.node.name=quotes");
+	private final ConfigurableApplicationContext quotes = TestNode.run(Object.class, QUOTES,
+			"--gossip.node.name=quotes", "--gossip.discovery.port=80");
 
 	private final GossipCluster cluster = TestNode.cluster(this.quotes);
 
@@ -80,9 +83,11 @@ class EarlyStartIT {
 
 	@Test
 	void aFeignCallFromAConstructorFindsAnInstance() {
-		start((context) -> assertThat(context.getBean(QuoteClient.class).quote()).isEqualTo("hello"),
-				TestNode.ALL_AUTO_CONFIGURATIONS)
-			.close();
+		try (ConfigurableApplicationContext server = TestNode.web(Quotes.class, QUOTES)) {
+			start((context) -> assertThat(context.getBean(QuoteClient.class).quote()).isEqualTo("hello"),
+					TestNode.ALL_AUTO_CONFIGURATIONS, TestNode.seed(server))
+				.close();
+		}
 	}
 
 	static Stream<Named<Function<ApplicationContext, Object>>> uses() {

@@ -104,7 +104,6 @@ class AnswersIT {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
 	static class Empty {
 
 	}
