@@ -6,9 +6,11 @@ import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -50,6 +52,7 @@ import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -132,7 +135,9 @@ class FirstUseIT {
 			Map.entry(Supplier.class, (context) -> context.getBean(TypedValues.class).bind(TEXT, Flags.class)),
 			Map.entry(Diagnostics.class, (context) -> context.getBean(GossipNode.class).diagnostics()));
 
+	/** The sample has one call for each type and expected outcome. */
 	static Stream<Arguments> calls() {
+		Set<String> outcomes = new HashSet<>();
 		return Stream.concat(BEANS.stream(), RETURNED.keySet().stream())
 			.flatMap((type) -> Stream.of(type.getMethods())
 				.filter((method) -> method.getDeclaringClass() != Object.class)
@@ -140,6 +145,8 @@ class FirstUseIT {
 				.filter((method) -> !method.isAnnotationPresent(Internal.class))
 				.map((method) -> new Call(type, method)))
 			.sorted(Comparator.comparing(Call::name))
+			.filter((call) -> Sweep.Cases.isFull() || call.closesTheNode()
+					|| outcomes.add(call.type() + call.expected()))
 			.map((call) -> Arguments.argumentSet(call.name(), call));
 	}
 
@@ -156,7 +163,7 @@ class FirstUseIT {
 			.withBean(FirstUser.class)
 			.withBean(Store.class)
 			.run((context) -> {
-				if (call.name().equals("GossipNode.close")) {
+				if (call.closesTheNode()) {
 					assertThat(context).getFailure().hasStackTraceContaining("build a new one");
 				}
 				else {
@@ -170,6 +177,10 @@ class FirstUseIT {
 
 		String name() {
 			return this.type.getSimpleName() + "." + this.method.getName();
+		}
+
+		boolean closesTheNode() {
+			return name().equals("GossipNode.close");
 		}
 
 		String expected() {

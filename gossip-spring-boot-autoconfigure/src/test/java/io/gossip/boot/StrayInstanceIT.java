@@ -18,6 +18,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.endpoint.GossipEndpointAutoConfiguration;
+import io.gossip.boot.jobs.GossipJobsAutoConfiguration;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.internal.counters.Counters;
@@ -27,6 +28,7 @@ import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.Sweep;
 import io.gossip.testing.TemporaryHome;
 import io.gossip.testing.TestKeys;
 import org.assertj.core.api.Assertions;
@@ -49,6 +51,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -77,6 +80,10 @@ class StrayInstanceIT {
 					"management.endpoints.jmx.exposure.include=gossipvalues",
 					"management.endpoint.gossipvalues.access=unrestricted")
 			.run(arguments);
+	}
+
+	private static Class<?> nested(String name) {
+		return ClassUtils.resolveClassName(StrayInstanceIT.class.getName() + "$" + name, null);
 	}
 
 	private static void becomeAnotherUser() throws IOException {
@@ -203,14 +210,14 @@ class StrayInstanceIT {
 	 * The seeds are asked in random order, so half of the starts meet the sibling first.
 	 */
 	@ParameterizedTest
-	@ValueSource(classes = { Plain.class, WithEarlyStart.class })
-	void anInstanceThatMeetsAStartingSiblingFirstStillAsksTheOldSeed(Class<?> source) {
+	@Sweep(sample = "Plain", rest = "WithEarlyStart")
+	void anInstanceThatMeetsAStartingSiblingFirstStillAsksTheOldSeed(String source) {
 		try (ConfigurableApplicationContext old = run(Plain.class, KEY)) {
 			for (int i = 0; i < 6; i++) {
 				try (ConfigurableApplicationContext sibling = starting(OTHER_KEY)) {
 					String seeds = TestNode.seed(old) + "," + TestNode.cluster(sibling).localMember().address();
 					Throwable failure = Assertions
-						.catchThrowable(() -> run(source, OTHER_KEY, seeds, LONG_JOIN_ATTEMPTS).close());
+						.catchThrowable(() -> run(nested(source), OTHER_KEY, seeds, LONG_JOIN_ATTEMPTS).close());
 					// It would wait for the refused instance to confirm its leave.
 					TestNode.node(sibling).halt();
 					assertThat(failure).hasRootCauseInstanceOf(GossipException.NotTrusted.class);
@@ -261,12 +268,12 @@ class StrayInstanceIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { WithJob.class, WithCache.class, WithLateJob.class })
-	void anotherUsersSeedFailsTheStartOfAnInstanceThatNeedsItsCluster(Class<?> source, CapturedOutput output)
+	@Sweep(sample = "WithCache", rest = { "WithJob", "WithLateJob" })
+	void anotherUsersSeedFailsTheStartOfAnInstanceThatNeedsItsCluster(String source, CapturedOutput output)
 			throws IOException {
 		try (ConfigurableApplicationContext seed = run(Plain.class)) {
 			becomeAnotherUser();
-			assertThatException().isThrownBy(() -> run(source, TestNode.seed(seed)));
+			assertThatException().isThrownBy(() -> run(nested(source), TestNode.seed(seed)));
 			assertThat(output).contains("APPLICATION FAILED TO START", "another gossip.transport.port")
 				.doesNotContainPattern("key [0-9a-f]{4}");
 		}
@@ -296,9 +303,9 @@ class StrayInstanceIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { WithJob.class, WithCache.class, WithLateJob.class })
-	void aDeployedInstanceThatNeedsItsClusterDoesNotStartInProtectedMode(Class<?> source, CapturedOutput output) {
-		assertThatException().isThrownBy(() -> run(source, DEPLOYED));
+	@Sweep(sample = "WithLateJob", rest = { "WithJob", "WithCache" })
+	void aDeployedInstanceThatNeedsItsClusterDoesNotStartInProtectedMode(String source, CapturedOutput output) {
+		assertThatException().isThrownBy(() -> run(nested(source), DEPLOYED));
 		assertThat(output).contains("APPLICATION FAILED TO START", "gossip.seeds", "gossip.security.key",
 				"gossip.enabled=false", "spring.main.cloud-platform=none");
 	}
@@ -307,30 +314,29 @@ class StrayInstanceIT {
 	@CsvSource({ "WithJob, scheduled jobs", "WithLateJob, scheduled jobs", "WithCache, shared caches",
 			"WithOwnership, own all keys", "WithWritableValues, accepts changes" })
 	void aKeyDoesNotLetADeployedInstanceStartAloneThatNeedsItsCluster(String source, String reason,
-			CapturedOutput output) throws ClassNotFoundException {
-		Class<?> type = Class.forName(getClass().getName() + "$" + source);
-		assertThatException().isThrownBy(() -> run(type, DEPLOYED, KEY, "--gossip.seeds=${UNSET_SEEDS:localhost:1}",
-				TestNode.SHORT_JOIN_ATTEMPTS));
+			CapturedOutput output) {
+		assertThatException().isThrownBy(() -> run(nested(source), DEPLOYED, KEY,
+				"--gossip.seeds=${UNSET_SEEDS:localhost:1}", TestNode.SHORT_JOIN_ATTEMPTS));
 		assertThat(output)
 			.contains("APPLICATION FAILED TO START", reason, "names itself", "gossip.ownership.enabled=false")
 			.doesNotContain("the same gossip.security.key");
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { WithJob.class, WithCache.class, WithOwnership.class, WithWritableValues.class })
-	void aDeployedSoleSeedStartsIfItsSeedsCouldLeadToOthers(Class<?> source) throws IOException {
+	@Sweep(sample = "WithOwnership", rest = { "WithJob", "WithCache", "WithWritableValues" })
+	void aDeployedSoleSeedStartsIfItsSeedsCouldLeadToOthers(String source) throws IOException {
 		Path seeds = Files.writeString(TemporaryHome.path().resolve("seeds"), "127.0.0.1:1");
-		try (ConfigurableApplicationContext instance = run(source, DEPLOYED, KEY, "--gossip.seeds=file:" + seeds)) {
+		try (ConfigurableApplicationContext instance = run(nested(source), DEPLOYED, KEY,
+				"--gossip.seeds=file:" + seeds)) {
 			assertThat(instance.isRunning()).isTrue();
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "WithJob, gossip.enabled", "WithJob, gossip.ownership.enabled",
-			"WithOwnership, gossip.ownership.enabled", "WithWritableValues, gossip.enabled" })
-	void aDeployedInstanceStartsAloneIfItIsSetUpForThat(String source, String property) throws ClassNotFoundException {
-		try (ConfigurableApplicationContext instance = run(Class.forName(getClass().getName() + "$" + source), DEPLOYED,
-				KEY, "--" + property + "=false")) {
+	@Sweep(sample = { "WithJob, gossip.enabled", "WithOwnership, gossip.ownership.enabled" },
+			rest = { "WithJob, gossip.ownership.enabled", "WithWritableValues, gossip.enabled" })
+	void aDeployedInstanceStartsAloneIfItIsSetUpForThat(String source, String property) {
+		try (ConfigurableApplicationContext instance = run(nested(source), DEPLOYED, KEY, "--" + property + "=false")) {
 			assertThat(instance.isRunning()).isTrue();
 		}
 	}
@@ -369,7 +375,7 @@ class StrayInstanceIT {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
+	@ImportAutoConfiguration(GossipJobsAutoConfiguration.class)
 	static class WithJob {
 
 		@ClusterScheduled(fixedRate = 100)

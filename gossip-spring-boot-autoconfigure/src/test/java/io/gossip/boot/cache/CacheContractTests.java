@@ -11,9 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,9 @@ class CacheContractTests {
 
 	private static final List<List<Change>> DOUBLE = List.of(List.of(Change.PUT, Change.EVICT),
 			List.of(Change.EVICT, Change.PUT), List.of(Change.PUT, Change.PUT));
+
+	/** Without the profile {@code full}, one in this many orders is played. */
+	private static final int ORDERS_PER_SAMPLE = 8;
 
 	/** What a {@code CacheLoader} of this thread queries. */
 	private static final ThreadLocal<IntSupplier> QUERY = new ThreadLocal<>();
@@ -215,6 +220,8 @@ class CacheContractTests {
 		 */
 		private void playAllOrders(Read read, Prices writer, List<Change> changes) {
 			orders("aabb" + "w".repeat(changes.size() + 2)).filter((order) -> order.indexOf('a') < order.indexOf('b'))
+				.gather(Gatherers.windowFixed(Sweep.Cases.isFull() ? 1 : ORDERS_PER_SAMPLE))
+				.map(List::getLast)
 				.forEach((order) -> {
 					forget();
 					Map<Character, Actor> actors = Map.of('a', reader(read), 'b', reader(read), 'w',

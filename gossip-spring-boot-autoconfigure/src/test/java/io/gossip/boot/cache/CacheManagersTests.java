@@ -13,6 +13,7 @@ import javax.cache.configuration.MutableConfiguration;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.InvalidSettingException;
+import io.gossip.testing.Sweep;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
@@ -208,7 +209,7 @@ class CacheManagersTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "key", "all", "key first", "all first" })
+	@Sweep(sample = { "key", "all first" }, rest = { "all", "key first" })
 	void anEvictionThroughATransactionAwareWrapperIsSentAfterARollback(String kind) {
 		start(Layered.class, "--gossip.cache.managers=local");
 		Prices reader = this.two.getBean(Prices.class);

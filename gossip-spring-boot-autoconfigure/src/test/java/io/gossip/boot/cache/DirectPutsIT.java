@@ -1,6 +1,7 @@
 package io.gossip.boot.cache;
 
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,10 +49,7 @@ class DirectPutsIT {
 	@AutoClose
 	private final SimulatedApplications applications = new SimulatedApplications();
 
-	private final List<ConfigurableApplicationContext> instances = Stream
-		.generate(() -> this.applications.start(Shop.class, "--gossip.cache.names=prices,names"))
-		.limit(3)
-		.toList();
+	private final List<ConfigurableApplicationContext> instances = new ArrayList<>(List.of(start(), start()));
 
 	private final Cache one = cache(this.instances.get(0));
 
@@ -59,6 +58,10 @@ class DirectPutsIT {
 	private final AtomicInteger loads = new AtomicInteger();
 
 	private final TransactionTemplate transaction = new TransactionTemplate(new SharedCachesTests.NoTransactions());
+
+	private ConfigurableApplicationContext start() {
+		return this.applications.start(Shop.class, "--gossip.cache.names=prices,names");
+	}
 
 	private static Cache cache(ConfigurableApplicationContext context) {
 		return context.getBean(CacheManager.class).getCache("prices");
@@ -182,6 +185,7 @@ class DirectPutsIT {
 
 	@Test
 	void theStartingThreadWarmsUpUntilTheApplicationIsReady() {
+		this.instances.add(start());
 		assertThat(this.instances).allMatch((instance) -> peek(cache(instance), "warm") != null);
 		this.one.put("warm", 2);
 		assertThat(peek(this.two, "warm")).isNull();
@@ -240,9 +244,10 @@ class DirectPutsIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(
-			strings = { "same thread", "future", "reactor", "two misses", "herd", "methods", "loader", "putIfAbsent" })
+	@Sweep(sample = { "same thread", "future", "herd", "methods" },
+			rest = { "reactor", "two misses", "loader", "putIfAbsent" })
 	void instancesThatFillTheirCachesDoNotEvictEachOther(String way) {
+		this.instances.add(start());
 		for (int round = 0; round < 5; round++) {
 			for (ConfigurableApplicationContext instance : this.instances) {
 				fill(way, instance, cache(instance));

@@ -10,9 +10,9 @@ import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.Counters;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,7 +59,7 @@ class LargeServiceCacheTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "103, 256, false", "104, 256, true", "104, 260, false" })
+	@Sweep(sample = { "103, 256, false", "104, 256, true" }, rest = "104, 260, false")
 	void evictionsAreGossipedOnlyBeyondTheConnectionsAndAGracefulStopClearsNothing(int size, int connections,
 			boolean isGossiped) {
 		start(size, connections);

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,7 +110,7 @@ class ObsoleteLoadsIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "put", "putIfAbsent", "miss and put", "@CachePut", "@Cacheable", "sync", "future" })
+	@Sweep(sample = { "put", "@CachePut", "future" }, rest = { "putIfAbsent", "miss and put", "@Cacheable", "sync" })
 	void anObsoleteLoadRemovesWhatItsThreadHasPut(String kind) {
 		for (boolean isSync : List.of(false, true)) {
 			get(isSync, () -> {

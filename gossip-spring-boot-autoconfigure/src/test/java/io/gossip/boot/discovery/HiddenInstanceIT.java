@@ -12,9 +12,9 @@ import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.InstanceStatus;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -34,7 +34,7 @@ class HiddenInstanceIT {
 	private static final String SETTLING = "--gossip.ownership.settling-time=100ms";
 
 	@ParameterizedTest
-	@ValueSource(strings = { "--spring.cloud.discovery.enabled=true", "--spring.cloud.discovery.enabled=false",
+	@Sweep(sample = "--spring.cloud.discovery.enabled=true", rest = { "--spring.cloud.discovery.enabled=false",
 			"--gossip.discovery.enabled=false", "--spring.main.lazy-initialization=true" })
 	void aHiddenInstanceRunsItsJobsButGetsNoCalls(String setting) {
 		try (ConfigurableApplicationContext worker = TestNode.web(Worker.class, HIDDEN, SETTLING, setting)) {
@@ -46,7 +46,7 @@ class HiddenInstanceIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "--spring.cloud.discovery.enabled=false", "--gossip.discovery.enabled=false" })
+	@Sweep(sample = "--gossip.discovery.enabled=false", rest = "--spring.cloud.discovery.enabled=false")
 	void turningDiscoveryOffDoesNotHideAnInstance(String setting) {
 		try (ConfigurableApplicationContext worker = TestNode.web(Worker.class, setting)) {
 			assertThat(TestNode.cluster(worker).view().instancesOf("application")).hasSize(1);

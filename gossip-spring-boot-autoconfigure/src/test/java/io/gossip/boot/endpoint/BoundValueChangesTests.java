@@ -20,6 +20,7 @@ import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.values.ClusterTypedValues;
 import io.gossip.boot.values.GossipValuesAutoConfiguration;
 import io.gossip.internal.protocol.values.Values;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,8 +71,8 @@ class BoundValueChangesTests {
 	private final Supplier<Billing> billing = this.service.bind("billing", Billing.class);
 
 	@ParameterizedTest
-	@ValueSource(strings = { "billing.charging", "billing.charging-disabled", "BILLING.CHARGING", "billing.retry.count",
-			"billing.limit.max", "billing.regions.eu.count" })
+	@Sweep(sample = { "billing.charging", "billing.regions.eu.count" },
+			rest = { "billing.charging-disabled", "BILLING.CHARGING", "billing.retry.count", "billing.limit.max" })
 	void aNewKeyThatTheRecordLacksIsRefusedUnlessItIsForcedAndIsThenFree(String key) {
 		assertThat(this.service.set(key, "1")).startsWith("400")
 			.contains(key, "billing.charging-enabled, ", "billing.retry.max-attempts", "\"force\": true");
@@ -81,10 +82,11 @@ class BoundValueChangesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "billing.limit", "BILLING.LIMIT", "billing.retry.max_attempts", "billing.tenants.acme",
-			"billing.tenants.acme.co.uk", "billing.tenants.org:42", "billing.regions.eu.maxAttempts", "billing.codes",
-			"billing.codes[0]", "billing.steps[0].max-attempts", "billing.groups.a", "billing.groups.a[0]",
-			"billing.extras.a.b", "billing-eu.flow", "banner" })
+	@Sweep(sample = { "BILLING.LIMIT", "billing.tenants.acme.co.uk", "billing.steps[0].max-attempts",
+			"billing-eu.flow" },
+			rest = { "billing.limit", "billing.retry.max_attempts", "billing.tenants.acme", "billing.tenants.org:42",
+					"billing.regions.eu.maxAttempts", "billing.codes", "billing.codes[0]", "billing.groups.a",
+					"billing.groups.a[0]", "billing.extras.a.b", "banner" })
 	void theRecordsKeysItsEntriesAndKeysOutsideItsPrefixAreFree(String key) {
 		assertThat(this.service.set(key, "1")).isEqualTo("204");
 		assertThat(this.values.all()).containsExactly(entry(key, "1"));
@@ -156,9 +158,11 @@ class BoundValueChangesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "billing.retry.max-attempts, billing.retry.maxAttempts", "billing.tenants.a.b, billing.Tenants.a.b",
-			"billing.regions.eu.max-attempts, billing.regions.eu.maxAttempts", "billing.codes[0], billing.CODES[0]",
-			"billing.steps[0].max-attempts, billing.steps[0].max_attempts" })
+	@Sweep(sample = { "billing.retry.max-attempts, billing.retry.maxAttempts",
+			"billing.steps[0].max-attempts, billing.steps[0].max_attempts" },
+			rest = { "billing.tenants.a.b, billing.Tenants.a.b",
+					"billing.regions.eu.max-attempts, billing.regions.eu.maxAttempts",
+					"billing.codes[0], billing.CODES[0]" })
 	void aNestedKeyHasSpellingsToo(String first, String second) {
 		this.service.set(first, "1");
 		assertThat(this.service.set(second, "2")).isEqualTo("204");
@@ -169,10 +173,9 @@ class BoundValueChangesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "billing.tenants.org42, billing.tenants.Org-42", "billing.tenants.a.b, billing.tenants.a.B",
-			"billing.tenants.a.b, billing.tenants.ab",
-			"billing.regions.eu.max-attempts, billing.regions.EU.max-attempts", "billing.due-days, billing.dueDays",
-			"banner-text, bannerText" })
+	@Sweep(sample = { "billing.tenants.org42, billing.tenants.Org-42", "billing.due-days, billing.dueDays" },
+			rest = { "billing.tenants.a.b, billing.tenants.a.B", "billing.tenants.a.b, billing.tenants.ab",
+					"billing.regions.eu.max-attempts, billing.regions.EU.max-attempts", "banner-text, bannerText" })
 	void theKeysOfAMapAndUnboundKeysStayExact(String first, String second) {
 		this.values.put(first, "1");
 		assertThat(this.service.force(second, "2")).isEqualTo("204");
@@ -305,7 +308,7 @@ class BoundValueChangesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "timeouts", "prices", "sizes", "counts", "tiers" })
+	@Sweep(sample = { "timeouts", "tiers" }, rest = { "prices", "sizes", "counts" })
 	void theListedKeyOfAnEntryWithADotCanBePostedWhateverTheTypeOfTheMap(String map) {
 		String[] values = map.equals("tiers") ? new String[] { "SILVER", "GOLD_PLUS" } : new String[] { "1", "2" };
 		Service service = new Service("--hosts." + map + "[acme.com]=" + values[0]);
@@ -319,7 +322,7 @@ class BoundValueChangesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "x.y, x", "x, x.y", "x.y.z, x", "x.y.z, x.y", "x.y, x.y.z", "x[0], x", "x, x[0]" })
+	@Sweep(sample = { "x.y, x", "x, x.y", "x[0], x" }, rest = { "x.y.z, x", "x.y.z, x.y", "x.y, x.y.z", "x, x[0]" })
 	void anEntryOfAMapOfObjectsReplacesNeitherAValueNorADefaultAboveOrBelowIt(String first, String second) {
 		Service service = new Service("--preset.extras." + first + "=1");
 		for (String prefix : List.of("preset", "saved")) {
@@ -391,14 +394,15 @@ class BoundValueChangesTests {
 
 	/** Applies each accepted change to a plain map of all settings as well. */
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@Sweep(sample = "1", rest = { "2", "3", "4", "5" })
 	void inAnySeriesOfChangesOnlyA204ChangesASettingAndOnlyItsOwnAndANewInstanceAgrees(int seed) {
 		Service shop = new Service(SHOP);
 		Supplier<Shop> running = shop.bind("shop", Shop.class);
 		Map<String, String> defaults = shop.settings();
 		Random random = new Random(seed);
 		Map<String, Integer> answers = new TreeMap<>();
-		for (int i = 1; i <= 400; i++) {
+		int changes = Sweep.Cases.isFull() ? 400 : 200;
+		for (int i = 1; i <= changes; i++) {
 			String[] spellings = KEYS.get(random.nextInt(KEYS.size())).split(" ");
 			String key = "shop." + spellings[random.nextInt(spellings.length)];
 			String setting = "shop." + spellings[0];
@@ -442,7 +446,7 @@ class BoundValueChangesTests {
 		}
 		assertThat(answers.keySet()).isSubsetOf("POST 204", "POST 400", "DELETE 204", "DELETE 400", "DELETE 404");
 		assertThat(List.of("POST 204", "POST 400", "DELETE 204", "DELETE 404"))
-			.allSatisfy((answer) -> assertThat(answers.get(answer)).isGreaterThan(20));
+			.allSatisfy((answer) -> assertThat(answers.get(answer)).isGreaterThan(changes / 20));
 	}
 
 	private static void apply(Map<String, String> settings, String setting, String value) {

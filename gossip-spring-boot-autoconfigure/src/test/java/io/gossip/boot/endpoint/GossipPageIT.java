@@ -9,9 +9,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
@@ -68,7 +68,7 @@ class GossipPageIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "REACTIVE", rest = "SERVLET")
 	void aBrowserGetsThePageAndOthersGetJson(WebApplicationType type) throws Exception {
 		try (ConfigurableApplicationContext context = run(type)) {
 			assertThatPageIsAt(url(context, "server", "/actuator/gossip"));
@@ -76,7 +76,7 @@ class GossipPageIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "SERVLET", rest = "REACTIVE")
 	void thePageFollowsTheEndpointToAnyPortAndPath(WebApplicationType type) throws Exception {
 		// The tests have two reactive servers on their class path, of which applications
 		// have one.

@@ -21,6 +21,7 @@ import io.gossip.diagnostics.JobStatus;
 import io.gossip.diagnostics.JobStatus.Outcome;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.SimulatedNode;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -175,7 +176,7 @@ class ClusterScheduledTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "90,30", "PT1M30S,PT30S", "90s,30000ms", "1m30s,30s" })
+	@Sweep(sample = { "90,30", "1m30s,30s" }, rest = { "PT1M30S,PT30S", "90s,30000ms" })
 	void delaysAreReadInTheFormatsOfScheduled(String delay, String initial) {
 		ConfigurableApplicationContext context = start(Polling.class, "--delay=" + delay, "--initial=" + initial);
 		this.applications.run(19);
@@ -295,14 +296,14 @@ class ClusterScheduledTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0 0 3 * * *, 2025-12-30T14:51:17Z, 2025-12-30T02:00:00Z",
-			"0 0 3 * * *, 2025-12-30T02:00:00.001Z, 2025-12-30T02:00:00Z",
-			"0 0 3 * * *, 2025-07-01T00:59:59Z, 2025-06-30T01:00:00Z",
+	@Sweep(sample = { "0 0 3 * * *, 2025-12-30T14:51:17Z, 2025-12-30T02:00:00Z",
 			"0 30 2 * * *, 2025-10-26T01:30:00Z, 2025-10-26T00:30:00Z",
-			"0 30 2 * * *, 2025-03-30T01:30:00Z, 2025-03-30T01:00:00Z",
-			"0 30 * * * *, 2025-10-26T01:45:00Z, 2025-10-26T01:30:00Z",
-			"0 0 0 29 2 *, 2025-12-30T00:00:00Z, 2024-02-28T23:00:00Z",
-			"*/20 * * 1 6 *, 2025-06-01T10:00:39Z, 2025-06-01T10:00:20Z" })
+			"0 30 2 * * *, 2025-03-30T01:30:00Z, 2025-03-30T01:00:00Z" },
+			rest = { "0 0 3 * * *, 2025-12-30T02:00:00.001Z, 2025-12-30T02:00:00Z",
+					"0 0 3 * * *, 2025-07-01T00:59:59Z, 2025-06-30T01:00:00Z",
+					"0 30 * * * *, 2025-10-26T01:45:00Z, 2025-10-26T01:30:00Z",
+					"0 0 0 29 2 *, 2025-12-30T00:00:00Z, 2024-02-28T23:00:00Z",
+					"*/20 * * 1 6 *, 2025-06-01T10:00:39Z, 2025-06-01T10:00:20Z" })
 	void aTimeThatTheCronNeverProducesIsRefusedWithTheNearestEarlierOne(String cron, Instant typed, Instant meant) {
 		ConfigurableApplicationContext context = start(Reports.class, "--cron=" + cron, "--zone=Europe/Berlin");
 		ClusterJobs jobs = context.getBean(ClusterJobs.class);

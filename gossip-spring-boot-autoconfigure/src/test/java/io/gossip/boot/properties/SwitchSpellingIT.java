@@ -2,8 +2,8 @@ package io.gossip.boot.properties;
 
 import java.util.Set;
 
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.aot.hint.RuntimeHints;
@@ -19,19 +19,20 @@ import static org.assertj.core.api.Assertions.assertThatException;
 /** The conditions read each of the {@link BuildTimeSwitches} as the binder does. */
 class SwitchSpellingIT {
 
+	/** A space before a comma belongs to the value. */
 	@ParameterizedTest
-	@CsvSource({ "enabled, 'true ', gossipSeedProvider", "enabled, yes, gossipDiscoveryClient",
-			"discovery.enabled, on, gossipServiceRegistry", "discovery.readiness, 'true ', gossipReadinessBean",
-			"discovery.balancing, 'latency ', gossipCallLatencies", "endpoint.page, 1, gossipPage",
-			"revocation.store, 'jdbc ', gossipJdbcStore", "revocation.store, 'zoo-keeper ', gossipZooKeeperStore",
-			"jdbc-seeds.enabled, 'TRUE ', gossipJdbcSeeds" })
+	@Sweep(sample = { "enabled, true , gossipSeedProvider", "discovery.enabled, on, gossipServiceRegistry",
+			"revocation.store, zoo-keeper , gossipZooKeeperStore" },
+			rest = { "enabled, yes, gossipDiscoveryClient", "discovery.readiness, true , gossipReadinessBean",
+					"discovery.balancing, latency , gossipCallLatencies", "endpoint.page, 1, gossipPage",
+					"revocation.store, jdbc , gossipJdbcStore", "jdbc-seeds.enabled, TRUE , gossipJdbcSeeds" })
 	void everySpellingThatTheBinderAcceptsTurnsAFeatureOn(String name, String value, String bean) {
 		assertThat(beansWith(name, value)).contains(bean);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "enabled, 'false ', gossipSeedProvider", "discovery.readiness, no, gossipReadinessBean",
-			"revocation.store, '', gossipJdbcStore" })
+	@Sweep(sample = "discovery.readiness, no, gossipReadinessBean",
+			rest = { "enabled, false , gossipSeedProvider", "revocation.store, , gossipJdbcStore" })
 	void everySpellingThatTheBinderAcceptsTurnsAFeatureOff(String name, String value, String bean) {
 		assertThat(beansWith(name, value)).contains("gossipNode").doesNotContain(bean);
 	}

@@ -10,11 +10,11 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
+import io.gossip.testing.Sweep;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.WebApplicationType;
@@ -65,7 +65,7 @@ class ActuatorPathsIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "REACTIVE", rest = "SERVLET")
 	void withoutABasePathOnlyTheEndpointsAreOpen(WebApplicationType type) throws Exception {
 		run(type, ROOT, "--management.endpoints.web.path-mapping.gossip=who/is-here");
 		assertStatus("server", 200, "/info", "/who/is-here", "/who/is-here/page/cluster.js", "/legacy/report");
@@ -73,7 +73,7 @@ class ActuatorPathsIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "SERVLET", rest = "REACTIVE")
 	void theBasePathOfAManagementPortIsNotOpenOnTheMainPort(WebApplicationType type) throws Exception {
 		run(type, OWN_PORT, "--management.endpoints.web.base-path=/admin", LIVENESS, LIVENESS_AT + "management:/alive");
 		assertStatus("management", 200, "/admin", "/alive");
@@ -81,7 +81,7 @@ class ActuatorPathsIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "REACTIVE", rest = "SERVLET")
 	void aManagementPortWithoutABasePathIsOpen(WebApplicationType type) throws Exception {
 		run(type, OWN_PORT, ROOT, PROBES, "--management.server.base-path=/ops");
 		assertStatus("management", 200, "/ops/", "/ops/info");
@@ -114,7 +114,7 @@ class ActuatorPathsIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SERVLET, /shop/mvc", "REACTIVE, /flux" })
+	@Sweep(sample = "SERVLET, /shop/mvc", rest = "REACTIVE, /flux")
 	void onlyThePathsOfTheRunningStackCount(WebApplicationType type, String prefix) throws Exception {
 		run(type, PROBES, "--server.servlet.context-path=/shop", "--spring.mvc.servlet.path=/mvc",
 				"--spring.webflux.base-path=/flux");
@@ -123,14 +123,14 @@ class ActuatorPathsIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "REACTIVE", rest = "SERVLET")
 	void theAdditionalPathOfAHealthGroupIsOpen(WebApplicationType type) throws Exception {
 		run(type, LIVENESS, LIVENESS_AT + "server:alive");
 		assertStatus("server", 200, "/alive");
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	@Sweep(sample = "SERVLET", rest = "REACTIVE")
 	void aManagementPortThatARefreshHasAddedDoesNotCloseTheProbes(WebApplicationType type) throws Exception {
 		TestPropertyValues.of("management.server.port=9090").applyTo(start(type));
 		assertStatus("server", 200, "/actuator/health/liveness");

@@ -14,6 +14,7 @@ import io.gossip.ClusterValues;
 import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.Sweep;
 import jakarta.validation.constraints.Max;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,7 @@ class TypedValuesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "1O0", "-1", "1001", "" })
+	@Sweep(sample = { "1O0", "1001" }, rest = { "-1", "" })
 	void anInvalidValueKeepsTheLastGoodOneAndBlocksNeitherOtherKeysNorAStart(String invalid) {
 		this.values.put("checkout.limit", "20");
 		this.applications.run(1);
