@@ -170,6 +170,9 @@ public final class JobPauses {
 		JobRecord last = this.owners.recordOf(name);
 		JobStatus.Pause active = before.active();
 		Instant now = this.scheduler.now();
+		// This precedes the write, because the application's calendar can throw.
+		Instant skipped = (active != null && !isPaused && last != null)
+				? this.jobs.latestSkipped(last, active.since(), now) : null;
 		// Even without a change this is a write, which beats one that has yet to arrive.
 		String value = isPaused ? JobPause.paused((active != null) ? active.since() : now)
 				: JobPause.resumed((active != null) ? now : before.skippedUntil());
@@ -177,8 +180,6 @@ public final class JobPauses {
 		Change change = new Change(name, of(name).changed(), isPaused);
 		String unconfirmed = this.calls.<Optional<String>>call((result) -> awaitOwner(change, result)).orElse(null);
 		String problem = Stream.of(unconfirmed, unsaved).filter(Objects::nonNull).collect(Collectors.joining(" "));
-		Instant skipped = (active != null && !isPaused && last != null)
-				? this.jobs.latestSkipped(last, active.since(), now) : null;
 		return new Result(unconfirmed == null, problem.isEmpty() ? null : problem, skipped);
 	}
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -564,6 +565,25 @@ class JobControlTests {
 		release();
 		this.fleet.run(20);
 		assertThat(this.times).hasSize(2).endsWith(minute(-1));
+	}
+
+	@Test
+	void aResumptionThatFailsInTheCalendarLeavesTheJobPaused() {
+		AtomicBoolean isDown = new AtomicBoolean();
+		start(2, Timetable.of((time) -> {
+			if (isDown.get()) {
+				throw new IllegalStateException("The holidays are unavailable");
+			}
+			return time.truncatedTo(ChronoUnit.MINUTES).plus(MINUTE);
+		}), null);
+		other().pause("job");
+		this.fleet.runUntil(minute(2.5));
+		isDown.set(true);
+		assertThatIllegalStateException().isThrownBy(() -> other().resume("job")).withMessageContaining("holidays");
+		isDown.set(false);
+		this.fleet.runUntil(minute(3.5));
+		assertThat(this.times).isEmpty();
+		assertThat(other().resume("job").skippedTime()).isEqualTo(minute(3));
 	}
 
 	@Test
