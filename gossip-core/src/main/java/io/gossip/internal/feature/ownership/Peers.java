@@ -184,10 +184,13 @@ final class Peers {
 		return ++this.version;
 	}
 
-	/** Requests a fresh confirmation from every peer, and returns the version for it. */
+	/**
+	 * Requests a fresh confirmation from every peer, and returns the version for it. A
+	 * gone peer gets the request when it returns.
+	 */
 	long askAll() {
 		long asked = nextVersion();
-		this.present.values().forEach((peer) -> peer.dueVersion = asked);
+		all().forEach((peer) -> peer.dueVersion = asked);
 		return asked;
 	}
 

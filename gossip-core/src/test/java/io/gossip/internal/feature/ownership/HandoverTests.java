@@ -23,6 +23,7 @@ import io.gossip.ClusterView;
 import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
@@ -246,6 +247,27 @@ class HandoverTests {
 		old.gossipNode().drain(Fleet.TIMEOUT);
 		this.fleet.run(0.1);
 		assertThat(keysOf(fresh)).isEqualTo(KEYS);
+	}
+
+	@Test
+	void anInstanceThatBecomesReadyWhileItsPeerIsGoneGetsItsKeysWhenThePeerReturns() {
+		this.fleet = new Fleet((node, config) -> config.set(Settings.SETTLING_TIME, Duration.ofSeconds(30)),
+				HandoverTests::ownership);
+		SimulatedNode node = this.fleet.start(2).get(0);
+		SimulatedNode peer = this.fleet.get(1);
+		this.fleet.run(30);
+		List<String> keys = keysOf(node);
+		node.gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.run(1);
+		this.fleet.world.isolate(peer);
+		assertThat(this.fleet.world.runUntil((now) -> node.stateOf(peer) == MemberState.FAILED, Fleet.TIMEOUT))
+			.isTrue();
+		node.gossipNode().setInstanceStatus(InstanceStatus.UP);
+		this.fleet.run(1);
+		this.fleet.world.healAll();
+		assertThat(this.fleet.world.runUntil(Simulation::isConverged, Fleet.TIMEOUT)).isTrue();
+		this.fleet.run(2);
+		assertThat(keysOf(node)).isNotEmpty().isEqualTo(keys);
 	}
 
 	@Test
