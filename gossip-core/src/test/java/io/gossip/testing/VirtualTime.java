@@ -45,6 +45,10 @@ public final class VirtualTime {
 
 	private long lastNumber;
 
+	private long readingsUntilStall;
+
+	private Duration stall = Duration.ZERO;
+
 	/** Returns the scheduler of one more node. */
 	public Scheduler newScheduler() {
 		return new VirtualScheduler();
@@ -58,6 +62,15 @@ public final class VirtualTime {
 
 	public GossipNode standalone(GossipConfig config) {
 		return standalone(config, GossipEngine::new);
+	}
+
+	/**
+	 * Makes the clock jump just before one of its next readings, counted from 1. To the
+	 * running task, that looks like a stall of the process.
+	 */
+	public void stallAtReading(int reading, Duration duration) {
+		this.readingsUntilStall = reading;
+		this.stall = duration;
 	}
 
 	/** Returns the number of tasks that wait, including those that are not due. */
@@ -95,7 +108,7 @@ public final class VirtualTime {
 				return;
 			}
 			Task next = this.tasks.remove();
-			this.nowNanos = next.dueNanos;
+			this.nowNanos = Math.max(this.nowNanos, next.dueNanos);
 			next.action.run();
 		}
 	}
@@ -118,6 +131,9 @@ public final class VirtualTime {
 
 		@Override
 		public long nanoTime() {
+			if (--VirtualTime.this.readingsUntilStall == 0) {
+				VirtualTime.this.nowNanos += VirtualTime.this.stall.toNanos();
+			}
 			return VirtualTime.this.nowNanos;
 		}
 

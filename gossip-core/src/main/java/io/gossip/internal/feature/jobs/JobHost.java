@@ -22,8 +22,11 @@ public interface JobHost {
 	/** Registers a run, or returns null if this node does not own the job. */
 	@Nullable Permit tryBegin(String job);
 
-	/** Removes and returns the oldest request for an extra run, or null. */
-	@Nullable JobRequest takeRequest(String job);
+	/** Returns the oldest waiting request for an extra run, or null. */
+	@Nullable JobRequest oldestRequest(String job);
+
+	/** Removes a request whose run has begun. */
+	void removeRequest(JobRequest request);
 
 	/**
 	 * Returns the pause of a job, or null while another instance knows a later change.

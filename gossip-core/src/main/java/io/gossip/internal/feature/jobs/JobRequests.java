@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * the job is paused or has no owner, if the queue is full, or if no answer arrives.
  * <li><b>Waiting:</b> the request is in the job's queue, in the order of arrival.
  * Requests for the same time are merged. The request leaves the queue when
- * {@link JobRunner} takes it for a run, and is dropped if the job is paused.
+ * {@link JobRunner} has begun its run, and is dropped if the job is paused.
  * <li><b>Held:</b> the job has no assignee. The request stays while the job runs here, or
  * while this node waits for its peers' answers in order to become a candidate.
  * <li><b>Being forwarded:</b> the job is no longer assigned to this instance, which
@@ -192,18 +192,19 @@ public final class JobRequests {
 		return placement != null && placement.isAssignedHere();
 	}
 
-	/** Removes and returns the oldest waiting request of a job, or returns null. */
-	public @Nullable JobRequest take(String job) {
+	/** Returns the oldest waiting request of a job, or null. */
+	public @Nullable JobRequest oldest(String job) {
 		Set<JobRequest> requests = this.waiting.get(job);
-		if (requests == null) {
-			return null;
-		}
-		JobRequest oldest = requests.iterator().next();
-		requests.remove(oldest);
+		return (requests != null) ? requests.iterator().next() : null;
+	}
+
+	/** Removes a waiting request. */
+	public void remove(JobRequest request) {
+		Set<JobRequest> requests = Objects.requireNonNull(this.waiting.get(request.job()));
+		requests.remove(request);
 		if (requests.isEmpty()) {
-			this.waiting.remove(job);
+			this.waiting.remove(request.job());
 		}
-		return oldest;
 	}
 
 	/**

@@ -126,11 +126,14 @@ public final class JobRunner {
 		}
 		Instant now = this.scheduler.now();
 		boolean mayBeDue = !last.equals(plan.checked) || (last.next() != null && !last.next().isAfter(now));
-		JobRequest request = (plan.isTurnOfRequests || !mayBeDue) ? this.host.takeRequest(job.name()) : null;
+		JobRequest request = (plan.isTurnOfRequests || !mayBeDue) ? this.host.oldestRequest(job.name()) : null;
 		if (request != null) {
 			plan.isTurnOfRequests = false;
 			JobRecord previous = this.host.recordOf(JobRecord.requestId(job.name()));
-			this.runs.begin(job, last, JobRecord.requested(last, previous, request.time(), now, runner));
+			// A stall may have ended the ownership since it was checked.
+			if (this.runs.begin(job, last, JobRecord.requested(last, previous, request.time(), now, runner))) {
+				this.host.removeRequest(request);
+			}
 		}
 		else if (mayBeDue) {
 			plan.isTurnOfRequests = true;

@@ -465,8 +465,13 @@ public final class OwnershipCoordinator implements WorkPermits.Coordinator, JobH
 	}
 
 	@Override
-	public @Nullable JobRequest takeRequest(String job) {
-		return this.context.requests().take(job);
+	public @Nullable JobRequest oldestRequest(String job) {
+		return this.context.requests().oldest(job);
+	}
+
+	@Override
+	public void removeRequest(JobRequest request) {
+		this.context.requests().remove(request);
 	}
 
 	@Override
