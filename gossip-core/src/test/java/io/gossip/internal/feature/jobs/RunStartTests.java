@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.Address;
 import io.gossip.config.GossipConfig;
@@ -64,6 +65,22 @@ class RunStartTests {
 			assertThat(this.runs).hasSize(1);
 		}
 		assertThat(reading).isGreaterThan(1);
+	}
+
+	@Test
+	void aJobIsNotCalledOnceTheShutdownHasGivenUpItsRun() {
+		boolean hasGivenUp = false;
+		for (int tasks = 0; this.runs.isEmpty(); tasks++) {
+			assertThat(tasks).as("tasks until the run").isLessThan(100);
+			requestRun();
+			AtomicInteger left = new AtomicInteger(tasks);
+			this.time.until("the tasks have run", () -> left.getAndDecrement() <= 0);
+			this.time.completed(this.node.drainAsync(Duration.ZERO));
+			this.time.run(MINUTE);
+			hasGivenUp |= warnings().contains("given up");
+			assertThat(this.runs).noneMatch((warnings) -> warnings.contains("given up"));
+		}
+		assertThat(hasGivenUp).isTrue();
 	}
 
 	/**
