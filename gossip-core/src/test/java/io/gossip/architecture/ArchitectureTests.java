@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,10 @@ class ArchitectureTests {
 
 	private static final String FIXTURES = ROOT + ".architecture.fixture.";
 
+	/**
+	 * The import takes seconds. The other tests that need it are nested in this class, so
+	 * that they run in the same JVM.
+	 */
 	static final JavaClasses CODE = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages(ROOT);
@@ -57,6 +62,16 @@ class ArchitectureTests {
 			.map(JavaMember::getFullName)
 			.toList();
 		return members.isEmpty() ? List.of(type.getFullName()) : members;
+	}
+
+	@Nested
+	class ClassCycles extends ClassCycleTests {
+
+	}
+
+	@Nested
+	class PublicApi extends PublicApiTests {
+
 	}
 
 }

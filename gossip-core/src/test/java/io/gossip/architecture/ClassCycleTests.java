@@ -11,8 +11,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Classes that depend on each other can only be understood together. */
-class ClassCycleTests {
+/**
+ * Classes that depend on each other can only be understood together.
+ * {@link ArchitectureTests} runs this test.
+ */
+abstract class ClassCycleTests {
 
 	@Test
 	void noCycleOfInternalClassesHasMoreThanEightMembers() {

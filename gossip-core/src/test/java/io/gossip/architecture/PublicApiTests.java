@@ -12,8 +12,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks that the types under the compatibility promise can evolve after a release. */
-class PublicApiTests {
+/**
+ * Checks that the types under the compatibility promise can evolve after a release.
+ * {@link ArchitectureTests} runs these tests.
+ */
+abstract class PublicApiTests {
 
 	private final List<JavaClass> api = ArchitectureTests.CODE.stream()
 		.filter((type) -> type.getModifiers().contains(JavaModifier.PUBLIC))
