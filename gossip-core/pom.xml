@@ -189,6 +189,18 @@
 			<properties>
 				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:FreqInlineSize=35 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=4 -Xms512m</test.jvm>
 			</properties>
+			<build>
+				<plugins>
+					<!-- The tests with sockets compute so little that the optimizing compiler never pays off. -->
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-failsafe-plugin</artifactId>
+						<configuration>
+							<argLine>@{test.agent} ${test.arguments} -XX:TieredStopAtLevel=1</argLine>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
 		</profile>
 		<!-- A simulation of 10,000 nodes needs most of this heap, so only one runs at a time. -->
 		<profile>
