@@ -51,7 +51,7 @@ class PresetTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2, 1", "3, 2", "20, 3" })
+	@Sweep(sample = "3, 2", rest = { "2, 1", "20, 3" })
 	void aWanClusterDeclaresNobodyFailedOverTheInternetButFindsAHostThatVanishes(int nodes, long seed) {
 		SimulatedCluster world = overTheInternet(Preset.WAN, nodes, seed);
 		world.run(Duration.ofMinutes(20));
@@ -114,7 +114,7 @@ class PresetTests {
 	@ParameterizedTest
 	@CsvSource({ "2, 0", "2, 1", "3, 0", "3, 2" })
 	void aLocalClusterDetectsAKilledProcessWithinSeconds(int nodes, int killed) {
-		for (long seed = 1; seed <= 10; seed++) {
+		for (long seed = 1; seed <= Sweep.Cases.size(2, 10); seed++) {
 			SimulatedCluster world = joined(Preset.LOCAL,
 					SimulatedCluster.builder().nodes(nodes).seedNodes(1).seed(seed));
 			Node victim = world.node(killed);

@@ -18,9 +18,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GuaranteesTests {
 
-	/** Seed 1 runs in {@link #theSameSeedGivesTheSameHistory}. */
+	/**
+	 * Seed 5 is the sample, because its cluster is small. Seed 1 runs in
+	 * {@link #theSameSeedGivesTheSameHistory}.
+	 */
 	static LongStream seeds() {
-		String[] range = System.getProperty("guarantees.seeds", Sweep.Cases.isFull() ? "2-3" : "2").split("-", -1);
+		String chosen = System.getProperty("guarantees.seeds");
+		if (chosen == null) {
+			return Sweep.Cases.isFull() ? LongStream.of(2, 3, 5) : LongStream.of(5);
+		}
+		String[] range = chosen.split("-", -1);
 		return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
 	}
 

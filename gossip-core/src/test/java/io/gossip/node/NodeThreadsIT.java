@@ -32,6 +32,7 @@ import io.gossip.config.Settings;
 import io.gossip.spi.SharedEventLoop;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.SlowListener;
+import io.gossip.testing.Sweep;
 import io.gossip.testing.TestNodes;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -164,7 +165,7 @@ class NodeThreadsIT {
 	@Test
 	void noThreadIsLeftWhenCloseReturns() {
 		GossipNode seed = joined("seed");
-		for (int i = 0; i < 20; i++) {
+		for (int i = 0; i < Sweep.Cases.size(4, 20); i++) {
 			GossipNode node = (i % 2 == 0) ? node("mortal", seed)
 					: this.nodes.node(TestNodes.patient(CLUSTER, "mortal"), GossipNode.Builder::standalone);
 			node.cluster().gauges().share(SharedGauge.of("queue", () -> 8));
@@ -307,7 +308,7 @@ class NodeThreadsIT {
 	@Test
 	void callsThatRaceWithRestartsAndTheCloseEndWithADocumentedException() throws Exception {
 		GossipNode seed = joined("seed");
-		for (int round = 0; round < 10; round++) {
+		for (int round = 0; round < Sweep.Cases.size(3, 10); round++) {
 			// A leave may have to wait for its timeout, because earlier nodes have
 			// crashed.
 			GossipNode node = GossipNodeContract.join(this.nodes.node(

@@ -9,6 +9,7 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Only a share of the updates is sent to other zones, but every update arrives there. */
 class CrossZoneTrafficTests {
 
-	private static final int UPDATES = 20;
+	private static final int UPDATES = Sweep.Cases.size(8, 20);
 
 	@Test
 	void aSmallerCrossZoneShareSendsFewerBytesToOtherZones() {

@@ -15,6 +15,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +95,7 @@ class DetectionSettingsTests {
 	private static long meanMillisOfDetection(UnaryOperator<GossipConfig.Builder> change) {
 		SimulatedCluster world = world(change);
 		long millis = 0;
-		int samples = 30;
+		int samples = Sweep.Cases.size(10, 30);
 		for (int i = 0; i < samples; i++) {
 			Node victim = world.node(i % NODES);
 			Duration start = world.now();

@@ -14,14 +14,13 @@ import io.gossip.simulator.internal.world.RecordedEvent;
 import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class FailureDetectionTests {
 
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 3, 10, 100 })
+	@Sweep(sample = "10", rest = { "2", "3", "100" })
 	void aCrashIsDetectedByAllAndNobodyElseIsDeclaredFailed(int nodes) {
 		SimulatedCluster world = Worlds.up(nodes);
 		Node victim = world.node(nodes - 1);

@@ -20,6 +20,7 @@ import io.gossip.simulator.cli.report.Samples;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,7 +180,7 @@ class GaugePropagationTests {
 			.build();
 		world.startConverged();
 		share(world);
-		world.run(Duration.ofMinutes(3));
+		world.run(Duration.ofMinutes(Sweep.Cases.size(1, 3)));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
 	}

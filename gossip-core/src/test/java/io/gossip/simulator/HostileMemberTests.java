@@ -16,11 +16,11 @@ import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.invariant.Invariants;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,7 +78,7 @@ class HostileMemberTests {
 	 * seconds after they fall silent.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "12, 3", "2, 1" })
+	@Sweep(sample = "2, 1", rest = "12, 3")
 	void fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(int nodes, long seed) {
 		SimulatedCluster world = world(nodes, seed);
 		List<Lie> lies = List.of(Lie.DEPARTURES, Lie.DEATHS, Lie.FORGED_CONTENT, Lie.FUTURE);

@@ -8,19 +8,21 @@ import io.gossip.simulator.internal.invariant.Validations;
 import io.gossip.simulator.internal.statistics.Statistics;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.SimulationFailure;
+import io.gossip.testing.Sweep;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LoadDistributionTests {
 
-	@Test
-	void theTrafficOfAnIdleNodeDoesNotDependOnTheClusterSize() {
+	@ParameterizedTest
+	@Sweep(sample = "100", rest = "300")
+	void theTrafficOfAnIdleNodeDoesNotDependOnTheClusterSize(int nodes) {
 		double of30 = bytesPerNode(30);
-		assertThat(bytesPerNode(100)).isCloseTo(of30, Percentage.withPercentage(10));
-		assertThat(bytesPerNode(300)).isCloseTo(of30, Percentage.withPercentage(10));
+		assertThat(bytesPerNode(nodes)).isCloseTo(of30, Percentage.withPercentage(10));
 	}
 
 	@Test

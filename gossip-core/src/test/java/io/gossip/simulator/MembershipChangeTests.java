@@ -13,6 +13,7 @@ import io.gossip.NodePhase;
 import io.gossip.config.Settings;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +39,9 @@ class MembershipChangeTests {
 	}
 
 	@Test
-	void twoHundredNodesJoinThroughOneSeed() {
+	void manyNodesJoinThroughOneSeed() {
 		SimulatedCluster world = SimulatedCluster.builder()
-			.nodes(200)
+			.nodes(Sweep.Cases.size(60, 200))
 			.seedNodes(1)
 			.zones(3)
 			.recordsEvents(false)

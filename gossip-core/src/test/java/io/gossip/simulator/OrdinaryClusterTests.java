@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OrdinaryClusterTests {
 
 	static LongStream seeds() {
-		return LongStream.rangeClosed(1, 8);
+		return LongStream.rangeClosed(1, Sweep.Cases.size(3, 8));
 	}
 
 	static LongStream moreSeeds() {
@@ -134,7 +134,7 @@ class OrdinaryClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1,true", "4,false" })
+	@Sweep(sample = "1,true", rest = "4,false")
 	void aNodeThatWasAwayDoesNotReintroduceAMemberThatHasLeft(long seed, boolean isPaused) {
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(8).seed(seed));
 		Node sleeper = world.node(7);

@@ -13,6 +13,7 @@ import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.SimulationFailure;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +31,7 @@ class PlantedFaultsTests {
 	private static final String COMMAND = "gossip-core/simulate soak";
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@Sweep(sample = "1", rest = { "2", "3" })
 	void anEngineThatRevivesAFailedMemberOnAStaleMessageIsDetected(long seed) {
 		assertThat(violation(seed, PlantedFaults::staleAliveOverFailed))
 			.containsPattern("(takes back what it said of|held) node-[0-9]+");
@@ -44,7 +45,7 @@ class PlantedFaultsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@Sweep(sample = "1", rest = { "2", "3" })
 	void anEngineThatDropsEverySecondRefutationIsDetected(long seed) {
 		assertThat(violation(seed, PlantedFaults::everySecondRefutationDropped))
 			.containsPattern("was accused at incarnation [0-9]+ and did not answer");

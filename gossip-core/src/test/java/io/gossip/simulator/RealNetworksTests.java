@@ -101,7 +101,7 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@Sweep(sample = "true, false", rest = { "false, true", "true, true" })
 	void everyFeatureWorksIfOneMemberLosesUdpAmongOthers(boolean isIncoming, boolean isOutgoing) {
-		create(SimulatedCluster.builder().nodes(50));
+		create(SimulatedCluster.builder().nodes(Sweep.Cases.size(16, 50)));
 		start();
 		Node walled = this.world.node(7);
 		this.world.blockUdp((from, to) -> (isIncoming && to == walled) || (isOutgoing && from == walled));

@@ -15,10 +15,10 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Connection;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,7 +89,7 @@ class ReplacedHostsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "15, 1, 1", "15, 1, 2", "36, 12, 1" })
+	@Sweep(sample = "15, 1, 1", rest = { "15, 1, 2", "36, 12, 1" })
 	void newcomersInALostZoneAreNotDeclaredFailedAndReviveNobody(int nodes, int count, long seed) {
 		SimulatedCluster world = threeZones(nodes, seed);
 		List<Node> lost = loseZone(world);
@@ -107,9 +107,9 @@ class ReplacedHostsTests {
 	 * reported as failed, their refutations would revive them where they are unreachable.
 	 */
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2 })
+	@Sweep(sample = "1", rest = "2")
 	void aNewcomerNeitherRevivesNorFailsTheOldMembersThatOnlySomeZonesCannotReach(int cutZones) {
-		SimulatedCluster world = threeZones(45, 3, 1);
+		SimulatedCluster world = threeZones(Sweep.Cases.size(15, 45), 3, 1);
 		List<Node> old = world.zone(LOST);
 		BiPredicate<Node, Node> isCut = (from, to) -> from.zoneIndex() < cutZones && old.contains(to);
 		world.partitionPairs((one, other) -> isCut.test(one, other) || isCut.test(other, one));
@@ -173,7 +173,7 @@ class ReplacedHostsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "15, 4, 15", "60, 1, 60" })
+	@Sweep(sample = "15, 4, 15", rest = "60, 1, 60")
 	void ifOnlySomeMembersOfAnExpiredZoneReturnTheOthersFailAgain(int nodes, int survivors, int seconds) {
 		SimulatedCluster world = threeZones(nodes, 1);
 		Cut cut = world.cutZone(LOST);
@@ -187,7 +187,7 @@ class ReplacedHostsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "36, 1", "60, 1" })
+	@Sweep(sample = "36, 1", rest = "60, 1")
 	void aNewcomerBeforeTheTimeoutKeepsItsZoneReachableUntilTheLostMembersHaveFailed(int nodes, long seed) {
 		SimulatedCluster world = threeZones(nodes, seed);
 		world.failZone(LOST);

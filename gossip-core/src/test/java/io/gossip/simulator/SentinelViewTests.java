@@ -16,7 +16,6 @@ import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,7 +103,7 @@ class SentinelViewTests {
 	 * sync brings them the update, but the view of the sentinel does not change any more.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "20, 6", "100, 7" })
+	@Sweep(sample = "20, 6", rest = "100, 7")
 	void aZoneThatWasCutOffKnowsTheViewOfTheSentinelSoonAfterTheHeal(int nodes, long seed) {
 		SimulatedCluster world = watching(SimulatedCluster.builder().nodes(nodes).zones(2).seed(seed));
 		world.run(FIVE_SECONDS);
@@ -170,7 +169,7 @@ class SentinelViewTests {
 		for (SimulatedCluster world : List.of(watched, unwatched)) {
 			world.run(Duration.ofSeconds(10));
 			world.statistics().reset();
-			world.run(Duration.ofMinutes(20));
+			world.run(Duration.ofMinutes(Sweep.Cases.size(5, 20)));
 		}
 		assertThat(watched.statistics().bytesSent(0, TrafficClass.RUMOR)).isZero();
 		assertThat(bytesOfSentinel(watched)).isLessThanOrEqualTo(bytesOfSentinel(unwatched) * 102 / 100);

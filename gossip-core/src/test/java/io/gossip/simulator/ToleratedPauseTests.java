@@ -12,6 +12,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ class ToleratedPauseTests {
 	private static final Duration PATIENT = Duration.ofSeconds(30);
 
 	static LongStream seeds() {
-		return LongStream.rangeClosed(1, 20);
+		return LongStream.rangeClosed(1, Sweep.Cases.size(4, 20));
 	}
 
 	private static SimulatedCluster up(int nodes, long seed, Predicate<Node> isPatient) {

@@ -18,6 +18,7 @@ import io.gossip.simulator.cli.SimulateCommand;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +83,7 @@ class TrafficBudgetTests {
 			.build();
 		world.startConverged();
 		// The seed nodes learn from their first snapshots how large the records are.
-		for (int i = 0; i < 20; i++) {
+		for (int i = 0; i < Sweep.Cases.size(4, 20); i++) {
 			Node joiner = world.addNode();
 			joiner.start();
 			assertThat(world.runUntil((all) -> joiner.phase() == NodePhase.JOINED, Duration.ofSeconds(5))).isTrue();

@@ -14,6 +14,7 @@ import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +68,7 @@ class UnreachableZoneTests {
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(long seed) {
-		SimulatedCluster world = zones(90, 3, seed);
+		SimulatedCluster world = zones(Sweep.Cases.size(30, 90), 3, seed);
 		Cut cut = world.partitionZones(List.of(0));
 		assertThat(world.runUntil(UnreachableZoneTests::allSeeTheCut, Duration.ofSeconds(15))).isTrue();
 		world.run(Duration.ofMinutes(5));
@@ -209,7 +210,7 @@ class UnreachableZoneTests {
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void aZoneThatReturnsDoesNotReportMembersWithNewMetadataAsFailed(long seed) {
-		SimulatedCluster world = zones(60, 3, seed);
+		SimulatedCluster world = zones(Sweep.Cases.size(30, 60), 3, seed);
 		Cut cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofMinutes(8));
 		assertThat(world.zone(0).get(0).stateOf(world.zone(1).get(0)))

@@ -15,6 +15,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,11 +109,13 @@ class ValueConflictTests {
 		assertThatAllHave(Map.of("flag", "later"));
 	}
 
-	@Test
-	void theOldestTombstonesMakeRoomForNewValues() {
+	/** In each case, the keys alone exceed the 256 KB that a table can hold. */
+	@ParameterizedTest
+	@Sweep(sample = "2100, 122", rest = "3400, 100")
+	void theOldestTombstonesMakeRoomForNewValues(int count, int keyChars) {
 		values(0).put("kept", "1");
-		for (int i = 0; i < 3400; i++) {
-			String key = "k".repeat(100) + i;
+		for (int i = 0; i < count; i++) {
+			String key = "k".repeat(keyChars) + i;
 			values(i % 3).put(key, "1");
 			values(i % 3).remove(key);
 			run(0.05);

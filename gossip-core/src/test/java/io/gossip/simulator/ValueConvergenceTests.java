@@ -81,7 +81,7 @@ class ValueConvergenceTests {
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void bothSidesOfAPartitionAgreeFiveSecondsAfterTheirViews(long seed) {
-		agreeAfterAPartition(60, seed, false);
+		agreeAfterAPartition(Sweep.Cases.size(20, 60), seed, false);
 	}
 
 	@Tag("scale")
@@ -94,7 +94,7 @@ class ValueConvergenceTests {
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void bothSidesAgreeAsSoonWhileAnotherValueChangesAllTheTime(long seed) {
-		agreeAfterAPartition(60, seed, true);
+		agreeAfterAPartition(Sweep.Cases.size(20, 60), seed, true);
 	}
 
 	@Tag("scale")
@@ -217,7 +217,7 @@ class ValueConvergenceTests {
 
 	/** Nodes without values send no hash, so they hear one only from the stale node. */
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@Sweep(sample = "1", rest = { "2", "3", "4", "5" })
 	void aNodeThatMissedTheRemovalOfTheLastValueLearnsOfItWithinFiveSeconds(long seed) {
 		SimulatedCluster world = world(30, seed, 0);
 		put(world.node(0), "flag", "on");
@@ -232,7 +232,7 @@ class ValueConvergenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@Sweep(sample = "1", rest = { "2", "3" })
 	void aNodeThatTheOthersHaveForgottenLearnsOfARemovalAsSoon(long seed) {
 		SimulatedCluster world = world(30, seed, 0,
 				GossipConfig.builder().set(AdvancedSettings.RETENTION, Duration.ofMinutes(5)).build());

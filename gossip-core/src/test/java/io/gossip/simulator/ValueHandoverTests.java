@@ -7,10 +7,9 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +45,7 @@ class ValueHandoverTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2, 0", "3, 0", "12, 0.05", "70, 0" })
+	@Sweep(sample = "12, 0.05", rest = { "2, 0", "3, 0", "70, 0" })
 	void aBurstReachesAllMembers(int nodes, double loss) {
 		start(nodes, loss);
 		writeAndLeave();
@@ -54,7 +53,7 @@ class ValueHandoverTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 3, 100 })
+	@Sweep(sample = "3", rest = { "0", "100" })
 	void aBurstReachesTheOnlyMemberThatStays(int millisUntilTheOthersLeave) {
 		start(12, 0);
 		writeAndLeave();
@@ -89,7 +88,7 @@ class ValueHandoverTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 3, 6, 12 })
+	@Sweep(sample = "3", rest = { "2", "6", "12" })
 	void nobodyWaitsForAReceiptWhenAllLeave(int nodes) {
 		for (int seed = 1; seed <= 10; seed++) {
 			SimulatedCluster all = SimulatedCluster.builder().nodes(nodes).seed(seed).build();

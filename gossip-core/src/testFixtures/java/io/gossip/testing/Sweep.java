@@ -35,6 +35,11 @@ public @interface Sweep {
 			return Boolean.getBoolean("test.full");
 		}
 
+		/** Returns the size or number of repetitions that this build uses. */
+		public static int size(int sample, int full) {
+			return isFull() ? full : sample;
+		}
+
 		@Override
 		protected Stream<Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context,
 				Sweep sweep) {

@@ -9,6 +9,7 @@ import io.gossip.diagnostics.NodeStatus;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,7 +104,7 @@ class PartitionMonitorTests {
 	@ParameterizedTest
 	@CsvSource({ "4, 3, 1", "6, 5, 1", "6, 5, 3", "12, 3, 1", "12, 9, 1", "12, 9, 3", "12, 11, 1", "12, 9, 2" })
 	void inAClusterOfUpToTwelveAnyNumberOfProcessesMayBeKilledTogether(int nodes, int killed, int zones) {
-		for (int seed = 1; seed <= 3; seed++) {
+		for (int seed = 1; seed <= Sweep.Cases.size(1, 3); seed++) {
 			start(nodes, zones, seed);
 			this.world.nodes().subList(nodes - killed, nodes).forEach(Node::crash);
 			run(60);

@@ -85,9 +85,9 @@ class SimulateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "crash,detectAllMillis", "update,spreadMillis", "join,joinMillis", "leave,leaveMillis",
-			"partition,healMillis", "restart,joinMillis", "soak,healMillis", "mission,healMillis",
-			"mission,spreadMillis" })
+	@Sweep(sample = "mission,healMillis",
+			rest = { "crash,detectAllMillis", "update,spreadMillis", "join,joinMillis", "leave,leaveMillis",
+					"partition,healMillis", "restart,joinMillis", "soak,healMillis", "mission,spreadMillis" })
 	void eachScenarioReportsTheFiguresThatItMeasures(String scenario, String figure) {
 		assertThat(run(scenario + " --nodes 8 --duration 60s --format json")).as(errors()).isZero();
 		assertThat(output())
@@ -118,7 +118,8 @@ class SimulateTests {
 	@ParameterizedTest
 	@Sweep(sample = "crash", rest = { "update", "leave", "restart" })
 	void evenAShortRunMeasuresAtLeastTwoHundredIncidents(String scenario) {
-		assertThat(run(scenario + " --nodes 20 --duration 10s --format json")).as(errors()).isZero();
+		assertThat(run(scenario + " --duration 10s --format json --nodes " + Sweep.Cases.size(8, 20))).as(errors())
+			.isZero();
 		Matcher measured = Pattern.compile("\"incidents\": ([0-9]+)").matcher(output());
 		assertThat(measured.find()).isTrue();
 		assertThat(Integer.parseInt(measured.group(1))).isGreaterThanOrEqualTo(200);
@@ -137,7 +138,7 @@ class SimulateTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "crash", "update", "join", "leave", "restart", "partition", "mission" })
+	@Sweep(sample = "partition", rest = { "crash", "update", "join", "leave", "restart", "mission" })
 	void theTextReportHasAPlot(String scenario) {
 		assertThat(run(scenario + " --nodes 9 --zones 3 --duration 30s")).as(errors()).isZero();
 		assertThat(output()).contains("  share of ", "   100 % |", "       0 +--------------+");

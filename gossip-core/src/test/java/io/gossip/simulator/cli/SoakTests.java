@@ -7,6 +7,7 @@ import io.gossip.simulator.cli.scenario.ScenarioRun;
 import io.gossip.simulator.cli.scenario.Scenarios;
 import io.gossip.simulator.cli.scenario.SimulateOptions;
 import io.gossip.testing.PinnedSeeds;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SoakTests {
 
 	static LongStream tenSeeds() {
-		return LongStream.rangeClosed(1, 10);
+		return LongStream.rangeClosed(1, Sweep.Cases.size(3, 10));
 	}
 
 	static LongStream fortyMoreSeeds() {
@@ -42,7 +43,7 @@ class SoakTests {
 	/** A sign of life must not extend the suspicions in an unreachable zone. */
 	@PinnedSeeds("A regression")
 	@ParameterizedTest
-	@ValueSource(longs = { 72, 98 })
+	@Sweep(sample = "72", rest = "98")
 	void aClusterRecoversWithThePinnedSeeds(long seed) {
 		soak("soak", "--nodes", "50", "--zones", "3", "--seed", Long.toString(seed));
 	}

@@ -3,6 +3,7 @@ package io.gossip.internal.feature.jobs;
 import io.gossip.ClusterJobs;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.Sweep;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class BusyJobIT {
 		ClusterJobs jobs = node.cluster().jobs();
 		jobs.schedule("job", (time) -> time.plusMillis(1), (time) -> {
 		});
-		for (int i = 0; i < 1000; i++) {
+		for (int i = 0; i < Sweep.Cases.size(200, 1000); i++) {
 			ClusterJobs.PauseResult result = jobs.resume("job");
 			assertThat(result.isConfirmed()).as("attempt %d: %s", i, result.problem()).isTrue();
 		}

@@ -27,6 +27,7 @@ import io.gossip.internal.feature.ownership.Fleet;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Sweep;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -431,10 +432,11 @@ class JobControlTests {
 	@Test
 	void noRunBeginsAfterAPauseHasReturnedWheneverItIsMade() {
 		start(3, Timetable.ofRate(Duration.ofMillis(100)), null);
-		for (int i = 0; i < 100; i++) {
+		int rounds = Sweep.Cases.size(25, 100);
+		for (int i = 0; i < rounds; i++) {
 			other().resume("job");
 			this.fleet.run(0.2);
-			this.fleet.runUntil(statusAt(owner()).nextTime().plusMillis(95).plusNanos(i * 100_000L));
+			this.fleet.runUntil(statusAt(owner()).nextTime().plusMillis(95).plusNanos(i * 10_000_000L / rounds));
 			this.fleet.get(i % 3).cluster().jobs().pause("job");
 			int runs = this.times.size();
 			SimulatedNode owner = owner();
@@ -444,7 +446,7 @@ class JobControlTests {
 			this.fleet.run(1);
 			assertThat(this.times).hasSize(runs);
 		}
-		assertThat(this.times).hasSizeGreaterThan(200);
+		assertThat(this.times).hasSizeGreaterThan(2 * rounds);
 	}
 
 	@Test

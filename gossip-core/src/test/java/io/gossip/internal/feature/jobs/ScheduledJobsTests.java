@@ -31,12 +31,12 @@ import io.gossip.internal.feature.ownership.Fleet;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Sweep;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -468,7 +468,7 @@ class ScheduledJobsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "5,65", "40,40", "1,61" })
+	@Sweep(sample = "5,65", rest = { "40,40", "1,61" })
 	void aChangedScheduleAppliesFromTheDeploymentOn(int newMinute, int expectedMinute) {
 		this.fleet = new Fleet(CALM, job(HOUR, Duration.ofMinutes(3)));
 		this.fleet.start(2).runUntil(minute(10));

@@ -30,6 +30,7 @@ import io.gossip.simulator.SimulationBuilder;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -320,7 +321,8 @@ class OwnershipTests {
 	@Test
 	void theKeysOfADarkZoneMoveWithinTheSettlingTimeOfZoneUnreachable() {
 		this.builder = this.builder.zones(3);
-		start(15);
+		int perZone = Sweep.Cases.size(3, 5);
+		start(3 * perZone);
 		assertThatEachKeyHasOneOwner();
 		this.world.failZone(2);
 		assertThat(this.world.runUntil((now) -> now.nodes()
@@ -334,7 +336,7 @@ class OwnershipTests {
 		run(1);
 		this.events.clear();
 		this.world.run(Duration.ofMinutes(8).minus(this.world.now()));
-		assertThat(node(0).view().size()).isEqualTo(10);
+		assertThat(node(0).view().size()).isEqualTo(2 * perZone);
 		assertThat(this.events).as("the later failure of its members moves no key").isEmpty();
 		assertThat(keysOf(node(0))).isEqualTo(keys);
 	}
@@ -529,7 +531,7 @@ class OwnershipTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 30 })
+	@Sweep(sample = "2", rest = "30")
 	void aMinorityGivesUpItsKeysASettlingTimeBeforeTheMajorityTakesThem(int toleratedSeconds) {
 		this.config.set(Settings.QUORUM, 3).set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(toleratedSeconds));
 		start(5);

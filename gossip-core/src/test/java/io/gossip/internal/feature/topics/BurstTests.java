@@ -3,11 +3,11 @@ package io.gossip.internal.feature.topics;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BurstTests {
 
 	@ParameterizedTest
-	@CsvSource({ "2, 3000", "24, 600" })
+	@Sweep(sample = "2, 3000", rest = "24, 600")
 	void loopsThatBeginOneAfterTheOtherOnTheirOwnTopicsLoseNothing(int topics, int count) {
 		Traffic traffic = new Traffic(2, 1);
 		for (int topic = 0; topic < topics; topic++) {
@@ -68,7 +68,7 @@ class BurstTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "5000, 1, 10000, 10", "10000, 3, 1000, 2", "100, 300, 1000, 2" })
+	@Sweep(sample = "10000, 3, 1000, 2", rest = { "5000, 1, 10000, 10", "100, 300, 1000, 2" })
 	void threadsThatBeginTogetherLoseNothingOnAnyInstance(int threads, int countEach, int bytes, int listenerMillis) {
 		Traffic traffic = new Traffic(2, 1);
 		traffic.listen(0, 0, ofMillis(listenerMillis));
@@ -92,7 +92,7 @@ class BurstTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 400, 10_000 })
+	@Sweep(sample = "10000", rest = "400")
 	void requestsThatPileUpDuringAStallOfOneSecondWaitForNoStuckListener(int bytes) {
 		Traffic traffic = new Traffic(2, 1);
 		traffic.stick(1, 0);

@@ -12,10 +12,10 @@ import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.spi.NodeServices;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,7 +67,7 @@ class LargeClusterTopicsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 65, 66, 130 })
+	@Sweep(sample = "66", rest = { "65", "130" })
 	void aGracefulStopIsNoLoss(int members) {
 		start(members);
 		topic(this.publisher, "prices").publish("last");

@@ -34,7 +34,7 @@ class RandomTrafficTests {
 	private int nodes;
 
 	@ParameterizedTest
-	@Sweep(sample = "1", rest = { "2", "3", "21" })
+	@Sweep(sample = "3", rest = { "1", "2", "21" })
 	void noMessageIsLostInSilenceOrByALoopAndNoRequestWaitsAndTheBudgetComesBack(long seed) {
 		this.nodes = 2 + (int) (seed % 3);
 		this.traffic = new Traffic(this.nodes, seed);

@@ -319,7 +319,7 @@ class TopicDeliveryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "40000, false", "30000, true" })
+	@Sweep(sample = "30000, true", rest = "40000, false")
 	void whatASlowListenerLosesIsCountedAndCausesAWarning(int count, boolean publisherLeaves) {
 		start(3, 0);
 		topic(0).subscribe((message) -> {

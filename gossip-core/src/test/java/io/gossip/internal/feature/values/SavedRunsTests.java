@@ -25,6 +25,7 @@ import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.runtime.SimulatedHosts;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.ValueStore;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,7 +133,7 @@ class SavedRunsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 2 })
+	@Sweep(sample = "0", rest = "2")
 	void aJobThatKillsItsProcessIsRepeatedOnlyOnce(int hoursUntilTheKill) {
 		this.application = (instance) -> ((NodeJobs) instance.cluster().jobs()).declare("job", Duration.ZERO,
 				Timetable.ofRate(Duration.ofDays(1)), (time) -> {

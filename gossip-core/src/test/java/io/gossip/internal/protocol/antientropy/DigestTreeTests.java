@@ -5,6 +5,7 @@ import java.util.Random;
 import io.gossip.MemberState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.TestMembers;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,7 @@ class DigestTreeTests {
 
 	@Test
 	void theChosenLeavesFillTheAvailableRoom() {
-		for (long seed = 0; seed < 200; seed++) {
+		for (long seed = 0; seed < Sweep.Cases.size(40, 200); seed++) {
 			Random random = new Random(seed);
 			DigestTree tree = treeOf(random.nextInt(4000), random);
 			int prefix = random.nextInt(DigestTree.WIDTH);

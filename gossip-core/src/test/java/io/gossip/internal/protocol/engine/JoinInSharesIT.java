@@ -18,11 +18,11 @@ import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.internal.transport.NettyTransport;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.Sweep;
 import io.gossip.testing.TestKeys;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +46,7 @@ class JoinInSharesIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
+	@Sweep(sample = "false", rest = "true")
 	void aJoinerGetsAllMembersAndTheValuesAtItsFirstAttempt(boolean reachesOnlyItsSeed) {
 		GossipNode[] members = new GossipNode[MEMBERS];
 		for (int i = 0; i < MEMBERS; i++) {

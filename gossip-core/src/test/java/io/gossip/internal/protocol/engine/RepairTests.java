@@ -20,6 +20,7 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.MemberRecord;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -200,7 +201,7 @@ class RepairTests {
 	 * budget. No comparison spends the whole budget on finding the differences.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "false, 0, 1400", "true, 0, 1400", "true, 5000, 1400", "false, 18000, 8192" })
+	@Sweep(sample = "true, 0, 1400", rest = { "false, 0, 1400", "true, 5000, 1400", "false, 18000, 8192" })
 	void aThousandRecordsThatDifferAreRepairedWithinAMinuteAndAHalf(boolean doBothBegin, int same, int datagramBytes) {
 		UnaryOperator<GossipConfig.Builder> settings = (config) -> noRumors(config)
 			.set(AdvancedSettings.MAX_DATAGRAM_SIZE, datagramBytes)

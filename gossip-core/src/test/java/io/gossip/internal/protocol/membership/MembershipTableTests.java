@@ -12,6 +12,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.wire.MemberRecord;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +22,7 @@ class MembershipTableTests {
 
 	@Test
 	void theTableAgreesWithASimpleModelAfterAnyOperations() {
-		for (long seed = 0; seed < 20; seed++) {
+		for (long seed = 0; seed < Sweep.Cases.size(3, 20); seed++) {
 			Random random = new Random(seed);
 			MembershipTable table = new MembershipTable(1);
 			DigestTree tree = new DigestTree(table);

@@ -12,6 +12,7 @@ import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ class ValueTableTests {
 
 	private static final long DAY = 24 * 3600 * 1_000_000_000L;
 
-	private static final int HISTORIES = 100_000;
+	private static final int HISTORIES = Sweep.Cases.size(10_000, 100_000);
 
 	private static final int MAX_NODES = 4;
 

@@ -14,6 +14,7 @@ import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.internal.counters.DropReason;
+import io.gossip.testing.Sweep;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,7 @@ class PacketCodecTests {
 	void everyMessageIsDecodedAsItWasEncoded(MessageType type) {
 		long seed = 100L + type.code();
 		RandomGenerator random = new Random(seed);
-		for (int round = 0; round < 2000; round++) {
+		for (int round = 0; round < Sweep.Cases.size(200, 2000); round++) {
 			List<String> expected = new ArrayList<>();
 			start(1400);
 			for (int i = random.nextInt(3); i >= 0; i--) {
@@ -48,7 +49,7 @@ class PacketCodecTests {
 		long seed = 7;
 		RandomGenerator random = new Random(seed);
 		MessageType[] types = MessageType.values();
-		for (int round = 0; round < 2000; round++) {
+		for (int round = 0; round < Sweep.Cases.size(200, 2000); round++) {
 			List<String> expected = new ArrayList<>();
 			start(1400);
 			while (PacketSamples.add(this.encoder, types[random.nextInt(types.length)], random, expected)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 import io.gossip.internal.counters.DropReason;
+import io.gossip.testing.Sweep;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class PacketMutationTests {
 	@ParameterizedTest
 	@EnumSource(MessageType.class)
 	void theDecoderNeverThrowsOnMutatedPackets(MessageType type) {
-		decodeMutants(type, 10_000);
+		decodeMutants(type, Sweep.Cases.size(1000, 10_000));
 	}
 
 	@Tag("scale")
