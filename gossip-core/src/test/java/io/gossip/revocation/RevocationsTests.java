@@ -27,7 +27,6 @@ import io.gossip.node.GossipNode;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.CapturedLog;
-import io.gossip.testing.Sweep;
 import io.gossip.testing.Undeclared;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
@@ -224,11 +223,7 @@ class RevocationsTests {
 
 	@Test
 	void anUnreachableZoneCausesNoReadUntilItReturns() {
-		this.world = Simulation.builder()
-			.nodes(Sweep.Cases.size(9, 18))
-			.zones(3)
-			.configure((node, config) -> RARELY.accept(config))
-			.build();
+		this.world = Simulation.builder().nodes(18).zones(3).configure((node, config) -> RARELY.accept(config)).build();
 		this.world.startConverged();
 		started(0);
 		pass(40);

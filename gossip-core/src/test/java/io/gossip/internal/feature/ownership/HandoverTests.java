@@ -23,7 +23,6 @@ import io.gossip.ClusterView;
 import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;

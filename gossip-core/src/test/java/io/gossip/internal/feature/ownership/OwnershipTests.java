@@ -321,8 +321,7 @@ class OwnershipTests {
 	@Test
 	void theKeysOfADarkZoneMoveWithinTheSettlingTimeOfZoneUnreachable() {
 		this.builder = this.builder.zones(3);
-		int perZone = Sweep.Cases.size(3, 5);
-		start(3 * perZone);
+		start(15);
 		assertThatEachKeyHasOneOwner();
 		this.world.failZone(2);
 		assertThat(this.world.runUntil((now) -> now.nodes()
@@ -336,7 +335,7 @@ class OwnershipTests {
 		run(1);
 		this.events.clear();
 		this.world.run(Duration.ofMinutes(8).minus(this.world.now()));
-		assertThat(node(0).view().size()).isEqualTo(2 * perZone);
+		assertThat(node(0).view().size()).isEqualTo(10);
 		assertThat(this.events).as("the later failure of its members moves no key").isEmpty();
 		assertThat(keysOf(node(0))).isEqualTo(keys);
 	}
