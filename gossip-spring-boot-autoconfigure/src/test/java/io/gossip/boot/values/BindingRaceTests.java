@@ -29,7 +29,7 @@ class BindingRaceTests {
 		values.put("shop.flow", "new");
 		WHILE_BINDING.set(() -> values.remove("shop.flow"));
 		var shop = context.getBean(TypedValues.class).bind("shop", Shop.class);
-		shop.get();
+		var _ = shop.get();
 		this.applications.run(1);
 		assertThat(values.get("shop.flow")).isEmpty();
 		assertThat(shop.get().flow()).isEqualTo("old");
