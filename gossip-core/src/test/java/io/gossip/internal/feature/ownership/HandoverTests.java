@@ -265,7 +265,8 @@ class HandoverTests {
 		this.fleet.run(1);
 		this.fleet.world.healAll();
 		assertThat(this.fleet.world.runUntil(Simulation::isConverged, Fleet.TIMEOUT)).isTrue();
-		this.fleet.run(2);
+		// This is well before the periodic report, which comes once a minute.
+		this.fleet.run(10);
 		assertThat(keysOf(node)).isNotEmpty().isEqualTo(keys);
 	}
 
