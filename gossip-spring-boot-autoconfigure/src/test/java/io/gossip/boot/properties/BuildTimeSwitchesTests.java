@@ -31,7 +31,7 @@ class BuildTimeSwitchesTests {
 			"gossip.revocation.store=jdbc", "gossip.endpoint.page=false" })
 	void aPropertyThatWouldBeIgnoredFailsTheStart(String property) {
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> start(property))
-			.withMessageContaining("Set it during the build");
+			.withMessageContaining("Set the same value during the build");
 	}
 
 	@ParameterizedTest
